@@ -202,7 +202,7 @@ fn opening_notice(
 fn goodbye(agenda: Option<&Agenda>, presentation: Presentation) -> Vec<String> {
     let mut lines = Vec::new();
     if let Some(agenda) = agenda {
-        let due = agenda::due(agenda, |_| String::new()).unwrap_or_default();
+        let due = agenda::due(agenda).unwrap_or_default();
         let standing = agenda::standing(agenda);
         lines = output::paragraph(format!("{standing}. {due}").trim_end());
     }

@@ -8,14 +8,6 @@ use backlings_study::unfinished::Unfinished;
 use backlings_study::{Pace, ScheduleStatus};
 use jiff::civil::Date;
 
-/// A kind of work that can be due.
-#[derive(Clone, Copy, Debug)]
-pub enum DueKind {
-    Reviews,
-    Flashcards,
-    PlanTasks,
-}
-
 /// Describes how far the learner is, as in "3 of 53 steps done, 4-day streak".
 pub fn standing(agenda: &Agenda) -> String {
     let done = format!(
@@ -28,19 +20,17 @@ pub fn standing(agenda: &Agenda) -> String {
     }
 }
 
-/// Says in one sentence what is due today, if anything is. `suffix` returns the text that
-/// follows each amount, such as the key to press.
-pub fn due(agenda: &Agenda, suffix: impl Fn(DueKind) -> String) -> Option<String> {
-    let cards_due = agenda.cards_due.unwrap_or(0);
+/// Says in one sentence what is due today, if anything is.
+pub fn due(agenda: &Agenda) -> Option<String> {
     let amounts = [
-        (DueKind::Reviews, agenda.reviews_today.len(), "review"),
-        (DueKind::Flashcards, cards_due, "flashcard"),
-        (DueKind::PlanTasks, agenda.tasks_due, "plan task"),
+        (agenda.reviews_today.len(), "review"),
+        (agenda.cards_due.unwrap_or(0), "flashcard"),
+        (agenda.tasks_due, "plan task"),
     ];
     let parts: Vec<String> = amounts
         .into_iter()
-        .filter(|&(_, number, _)| number > 0)
-        .map(|(kind, number, noun)| count(number, noun) + &suffix(kind))
+        .filter(|&(number, _)| number > 0)
+        .map(|(number, noun)| count(number, noun))
         .collect();
     (!parts.is_empty()).then(|| format!("Due today: {}.", parts.join(", ")))
 }

@@ -163,9 +163,12 @@ fn error_help(help: &ErrorHelp, audience: Audience) -> String {
 
 fn help_source(source: &HelpSource, audience: Audience) -> String {
     match source {
+        // Watch mode's key bar says how to get a hint.
+        HelpSource::Hint { .. } if audience == Audience::Watch => {
+            "The next hint explains this error.".into()
+        }
         HelpSource::Hint { exercise } => {
-            let ask = press_or_run(audience, 'h', &format!("hint {exercise}"));
-            format!("{ask} for a hint about this error.")
+            format!("Run `backlings hint {exercise}` for a hint about this error.")
         }
         HelpSource::Lesson { chapter, exercise } => {
             let chapter = chapter.iter().map(|id| format!("`backlings read {id}`"));
@@ -215,7 +218,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn watch_mode_gets_a_key_and_the_command_line_gets_a_command() {
+    fn only_the_command_line_gets_a_command_for_the_hint() {
         let help = ErrorHelp {
             code: Some("E0382".into()),
             source: HelpSource::Hint {
@@ -224,7 +227,7 @@ mod tests {
         };
         assert_eq!(
             error_help(&help, Audience::Watch),
-            "E0382: Press h for a hint about this error."
+            "E0382: The next hint explains this error."
         );
         assert_eq!(
             error_help(&help, Audience::CommandLine),

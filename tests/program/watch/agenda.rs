@@ -77,7 +77,9 @@ fn due_reviews_are_mentioned_on_return_after_a_chapter_and_on_quitting() {
         "{screen}"
     );
     project.solve("second");
-    watch.wait_for_text("Due today: 1 review (press v).");
+    watch.wait_for("the reminder and its key", |text| {
+        text.contains("Due today: 1 review.") && text.contains("w today")
+    });
     watch.send("q");
     watch.wait_for_text("Run the same command to continue.");
     let screen = watch.text();

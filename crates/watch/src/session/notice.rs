@@ -42,11 +42,6 @@ impl Notice {
         }
     }
 
-    /// Whether it tells the learner to press a key.
-    pub(crate) fn names_a_key(&self) -> bool {
-        self.text.contains("Press ") || self.text.contains(" press ")
-    }
-
     /// Appends another notice. The result is a warning if that one is.
     pub(super) fn followed_by(mut self, other: Option<&Self>) -> Self {
         if let Some(other) = other {

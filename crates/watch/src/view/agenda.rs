@@ -2,7 +2,6 @@
 
 use backlings_base::text::{self, count, minutes};
 use backlings_study::agenda::{Agenda, NextTask, Work};
-use backlings_ui::agenda::DueKind;
 use backlings_ui::layout::{Layout, Priority, list_within};
 use backlings_ui::{Mark, Tone, agenda as words, week};
 
@@ -25,25 +24,27 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
         return Vec::new();
     }
 
-    let is_reminder = session.agenda_panel == AgendaPanel::Reminder;
-    if is_reminder {
+    if session.agenda_panel == AgendaPanel::Reminder {
         let panel = panel(session, agenda).fit(usize::MAX);
         if panel.len() <= rows {
             return panel;
         }
     }
 
-    let is_milestone = session
-        .passed
-        .as_ref()
-        .is_some_and(|pass| pass.is_milestone);
-    if is_reminder || is_milestone {
+    if is_reminding(session) {
         let brief = brief(session, agenda);
         if brief.len() <= rows {
             return brief;
         }
     }
     Vec::new()
+}
+
+/// Whether work is due, and the learner has just come back or reached a milestone.
+pub(super) fn is_reminding(session: &Session) -> bool {
+    let is_milestone = session.passed.as_ref().is_some_and(|it| it.is_milestone);
+    let is_good_time = session.agenda_panel == AgendaPanel::Reminder || is_milestone;
+    is_good_time && session.agenda.as_ref().and_then(words::due).is_some()
 }
 
 /// Renders the week and everything that the learner can start, for when they ask for the agenda.
@@ -220,17 +221,10 @@ fn flashcards(due: usize) -> String {
     }
 }
 
+/// Says what is due. The key bar has the key for the rest.
 fn brief(session: &Session, agenda: &Agenda) -> Vec<String> {
-    let key = |kind| {
-        let action = match kind {
-            DueKind::Reviews => Action::Review,
-            DueKind::Flashcards => Action::Quiz,
-            DueKind::PlanTasks => Action::PlanTask,
-        };
-        format!(" (press {})", key_name(action))
-    };
     let sign = format!("{} ", session.style.sign(Mark::Bullet));
-    words::due(agenda, key).map_or_else(Vec::new, |it| {
+    words::due(agenda).map_or_else(Vec::new, |it| {
         text::wrap(&it, session.size.width, &sign, "  ")
     })
 }

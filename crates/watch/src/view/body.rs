@@ -11,7 +11,7 @@ use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
 use super::status::status;
-use super::{hints, layout, notice, own_main, part_pass, pass, stage_check, task};
+use super::{hints, key_row, layout, notice, own_main, part_pass, pass, stage_check, task};
 use crate::session::{AgendaPanel, Notice, Overlay, Question, Session, Work};
 
 /// Fewer rows than these say too little to be shown above a hint.
@@ -93,20 +93,19 @@ fn main_lines(session: &Session, rows: usize) -> Vec<String> {
     } else if session.is_at_start() && session.has_statement() {
         error_and_statement(session, rows)
     } else {
-        part_pass::lines(session, rows).unwrap_or_else(|| verdict_body(session, rows))
+        part_pass::lines(session, rows).unwrap_or_else(|| with_verdict(session, Vec::new(), rows))
     }
 }
 
 /// The tests can't run, but the learner can already read the statement.
 fn error_and_statement(session: &Session, rows: usize) -> Vec<String> {
-    let mut lines = verdict_body(session, rows);
+    let mut lines = with_verdict(session, Vec::new(), rows);
     if session.is_extra(session.item()) {
         let way_back = "You can skip this exercise. Press n to return to your roadmap.";
         lines.extend(notice::full_width(session, &Notice::info(way_back)));
     }
 
-    lines.extend(task::statement(session, rows.saturating_sub(lines.len())));
-    lines
+    task::with_statement(session, lines, rows)
 }
 
 /// Renders the bottom of the body: a confirmation prompt if there is one, and otherwise the hint,
@@ -226,6 +225,10 @@ fn patch_offer(session: &Session) -> Option<Vec<String>> {
 
 /// Says where the help is for an earlier part that fails.
 fn broken_part_remark(session: &Session) -> Option<Vec<String>> {
+    if key_row::is_taken(session) {
+        return None;
+    }
+
     let broken = session.broken_part()?;
     let current = session.current_part()?;
     let text =
@@ -280,63 +283,47 @@ fn new_incident(session: &Session, rows: usize) -> Vec<String> {
 
     let mut lines = style.marked(Mark::Current, &invocation::message(&message), width);
     lines.push(String::new());
-    lines.extend(verdict_body(session, rows.saturating_sub(lines.len())));
-    lines
+    with_verdict(session, lines, rows)
 }
 
-/// Renders the status of the run, followed by its first failure or else the latest verdict.
-fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
+/// Fills the `rows` below the lines `above` with the status of the run, followed by its first failure
+/// or else the latest verdict.
+fn with_verdict(session: &Session, above: Vec<String>, rows: usize) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
+    let own_rows = rows.saturating_sub(above.len());
 
     if let Work::Judging {
         step: Some(JudgeStep::Regressions { passed, .. } | JudgeStep::Soak { passed }),
         ..
     } = session.work
     {
-        return own_tests_passed(session, passed, rows);
+        return [above, own_tests_passed(session, passed, own_rows)].concat();
     }
 
-    let mut lines = status_lines(session, rows);
-    // There is only a status while a run is in progress.
-    let is_idle = lines.is_empty();
+    let is_idle = !session.is_busy();
+    let mut lines = [above, status_lines(session, own_rows)].concat();
     if let Some(read_error) = &session.current.read_error {
         let read_error = sanitize::one_line(&invocation::message(read_error), &Style::plain());
         lines.extend(style.marked(Mark::Failed, &read_error, width));
         return lines;
     }
 
-    if let Some(remark) = stage_check::remark(session)
-        && remark.len() + layout::failure_rows(session) <= rows
-    {
-        lines.extend(remark);
-    } else if let Some(offer) = starting_code_offer(session) {
-        lines.extend(offer);
-    } else if let Some(warning) = previous_stage_warning(session)
-        && warning.len() + layout::failure_rows(session) <= rows
-    {
-        lines.extend(warning);
-    } else if let Some(reminder) = previous_stage_reminder(session) {
-        lines.extend(reminder);
-    } else if let Some(remark) = broken_part_remark(session)
-        && remark.len() + layout::failure_rows(session) <= rows
-    {
-        lines.extend(remark);
-    }
+    lines.extend(remark(session, own_rows).unwrap_or_default());
 
     let height = rows.saturating_sub(lines.len());
     if let Some(failure) = early_failure(session) {
         lines.extend(verdict::failure(failure, width, height, style));
     } else if let Some(judged) = &session.current.verdict {
+        let more = if key_row::is_taken(session) || key_row::is_among(&lines) {
+            ""
+        } else {
+            "press a to see everything"
+        };
         let viewport = Viewport {
             width: Some(width),
             height: Some(height),
-            // A hint's title is the row that explains keys.
-            more: if session.is_hint_shown() {
-                ""
-            } else {
-                "press a to see everything"
-            },
+            more,
         };
         if is_idle {
             lines.extend(verdict::lines(&judged.verdict, viewport, style));
@@ -348,9 +335,21 @@ fn verdict_body(session: &Session, rows: usize) -> Vec<String> {
             }
         }
     } else if !is_idle && session.has_statement() {
-        lines.extend(task::statement(session, height));
+        return task::with_statement(session, lines, rows);
     }
     lines
+}
+
+/// Renders the most important thing to know before reading the verdict, if there is one.
+fn remark(session: &Session, rows: usize) -> Option<Vec<String>> {
+    let fits = |remark: &Vec<String>| remark.len() + layout::failure_rows(session) <= rows;
+
+    stage_check::remark(session)
+        .filter(fits)
+        .or_else(|| starting_code_offer(session))
+        .or_else(|| previous_stage_warning(session).filter(fits))
+        .or_else(|| previous_stage_reminder(session))
+        .or_else(|| broken_part_remark(session).filter(fits))
 }
 
 /// Renders a run that has passed the exercise's own tests and is busy with the others.

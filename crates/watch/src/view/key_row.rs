@@ -3,7 +3,8 @@
 use backlings_base::text;
 use backlings_ui::Tone;
 
-use crate::session::{Notice, Session};
+use super::layout;
+use crate::session::Session;
 
 /// Renders as many of the offers as fit in one sentence. Each is a key and its purpose, as in "y for
 /// the answer". The row gives way to a hint, a question or a notice that names its own keys.
@@ -16,10 +17,29 @@ pub(super) fn line(session: &Session, offers: &[String]) -> Option<String> {
     Some(session.style.paint(Tone::Info, sentence(&offers[..count])))
 }
 
+/// Whether something that the learner asked for, or must hear of, explains keys. The key bar then has
+/// the most useful of the offers.
 pub(super) fn is_taken(session: &Session) -> bool {
+    let notice = session.notice.as_ref();
+    let is_in_notice =
+        notice.is_some_and(|it| names_a_key(&it.text)) && layout::footer_notice(session).is_none();
+    let pass = session.passed.as_ref();
+    let is_in_pass = pass.is_some_and(|it| is_among(&it.verdict.notes));
+
     session.is_hint_shown()
         || session.overlay.is_some()
-        || session.notice.as_ref().is_some_and(Notice::names_a_key)
+        || session.failed_check().is_some()
+        || is_in_notice
+        || is_in_pass
+}
+
+/// Whether these lines explain a key, so that nothing below them may.
+pub(super) fn is_among(lines: &[String]) -> bool {
+    names_a_key(&lines.join(" "))
+}
+
+fn names_a_key(text: &str) -> bool {
+    text.contains("Press ") || text.contains(" press ")
 }
 
 pub(super) fn fits(session: &Session, offers: &[String]) -> bool {

@@ -24,7 +24,7 @@ pub(super) fn fit_keys(mut shown: Vec<(String, &str)>, width: usize, style: &Sty
     style.cut(&words.join("  "), width).into_owned()
 }
 
-fn keys_width(keys: &[(String, &str)]) -> usize {
+pub(super) fn keys_width(keys: &[(String, &str)]) -> usize {
     let words: usize = keys
         .iter()
         .map(|(key, word)| text::width(key) + 1 + text::width(word))

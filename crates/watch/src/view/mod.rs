@@ -31,7 +31,7 @@ use backlings_ui::{Mark, Tone, bar};
 use crate::keybindings::{self, Action, FOOTER};
 use crate::session::{Notice, Overlay, Question, Session};
 pub(crate) use layout::ScreenLayout;
-use line::{fit_keys, justify, rule};
+use line::{fit_keys, justify, keys_width, rule};
 pub(crate) use transcript::Transcript;
 
 /// The width of the progress bar and its numbers when they share a row with the file's path.
@@ -160,7 +160,7 @@ fn key_line(session: &Session) -> String {
         return fit_keys(keys.collect(), width, style);
     }
 
-    let usual_keys = FOOTER
+    let mut usual_keys: Vec<_> = FOOTER
         .into_iter()
         .map(|key| match key {
             (Action::Hint, _) if session.passed.is_some() => (Action::Solution, "solution"),
@@ -169,30 +169,59 @@ fn key_line(session: &Session) -> String {
         .filter(|(action, _)| !session.is_disabled(*action))
         .map(|(action, label)| (keybindings::key_name(action), label))
         .collect();
-    // This key goes at the far end, where it can't move the others.
-    let extra_keys = match extra_key(session) {
-        Some((action, label)) => vec![(keybindings::key_name(action), label)],
-        None => Vec::new(),
+    // These keys go at the far end, where they can't move the others.
+    let mut extra_keys = extra_keys(session);
+
+    // Of the usual keys, only the one that is needed least makes room for a second extra key.
+    let fits = |left: &[(String, &str)], right: &[(String, &str)]| {
+        keys_width(left) + "  ".len() + keys_width(right) <= width
     };
+    if extra_keys.len() > 1 && !fits(&usual_keys, &extra_keys) {
+        usual_keys.retain(|(key, _)| *key != keybindings::key_name(Action::Reset));
+    }
+    while extra_keys.len() > 1 && !fits(&usual_keys, &extra_keys) {
+        extra_keys.pop();
+    }
 
     let left = fit_keys(usual_keys, width, style);
     let right = fit_keys(extra_keys, width, style);
     justify(&left, &right, width, style)
 }
 
-/// Returns the action that only applies to what is on screen, with its label.
-fn extra_key(session: &Session) -> Option<(Action, &str)> {
-    if session.passed.is_some() && key_row::is_taken(session) {
-        Some((Action::Everything, "explanation"))
-    } else if session.offers_review() {
-        Some((Action::QueueReview, "review soon"))
+/// Returns the keys that only apply to what is on screen, the most useful first.
+fn extra_keys(session: &Session) -> Vec<(String, &'static str)> {
+    let key = |action, label| (keybindings::key_name(action), label);
+
+    let mut keys = Vec::from_iter(displaced_offer(session));
+    if agenda::is_reminding(session) {
+        keys.push(key(Action::Agenda, "today"));
+    }
+
+    if session.offers_review() {
+        keys.push(key(Action::QueueReview, "review soon"));
     } else if session.current.focus.is_some() {
-        Some((Action::Focus, "unfocus"))
+        keys.push(key(Action::Focus, "unfocus"));
+    } else if let Some(label) = session.item().briefing() {
+        keys.push(key(Action::Inspect, label));
+    }
+    keys
+}
+
+/// Returns the key for reading more, if the body can't offer it because another row explains keys.
+fn displaced_offer(session: &Session) -> Option<(String, &'static str)> {
+    if !key_row::is_taken(session) {
+        return None;
+    }
+
+    let everything = keybindings::key_name(Action::Everything);
+    if session.passed.is_some() {
+        Some((everything, "explanation"))
+    } else if session.is_not_started() {
+        task::reading_key(session).map(|key| (key.into(), "chapter"))
+    } else if layout::failure_rows(session) > 0 && !session.is_hint_shown() {
+        Some((everything, "details"))
     } else {
-        session
-            .item()
-            .briefing()
-            .map(|label| (Action::Inspect, label))
+        None
     }
 }
 

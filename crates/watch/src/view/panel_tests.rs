@@ -207,8 +207,17 @@ fn the_task_stays_on_screen_until_the_first_result() {
 
 #[test]
 fn at_most_one_row_of_the_body_explains_keys() {
-    let states: [fn(&mut TestSession); 4] = [
+    let states: [fn(&mut TestSession); 6] = [
         open_with_statement,
+        |play| {
+            fail(play, server_error());
+            play.event(Event::Notice(Notice::info("Press p to go back.")));
+        },
+        |play| {
+            let mut passed = verdict(VerdictKind::Passed, "v");
+            passed.notes.push("Press e to use the real tool.".into());
+            play.judgement(Some(passed), None);
+        },
         |play| {
             open_with_statement(play);
             play.keys("hh");
@@ -228,10 +237,26 @@ fn at_most_one_row_of_the_body_explains_keys() {
         state(&mut play);
         at_every_size(&mut play, |screen, description| {
             let explains_keys = |row: &&str| row.contains("ress ") || row.contains("Esc");
-            let key_rows = screen.lines().filter(explains_keys).count();
-            assert_eq!(key_rows, 1, "{description}");
+            let mut rows: Vec<&str> = screen.lines().collect();
+            // A notice may take the key bar's place.
+            rows.pop();
+            let key_rows = rows.into_iter().filter(explains_keys).count();
+            assert!(key_rows <= 1, "{description}");
+            assert!(screen.lines().any(|it| explains_keys(&it)), "{description}");
         });
     }
+}
+
+#[test]
+fn the_key_bar_offers_the_chapter_while_a_notice_explains_a_key() {
+    let mut play = session();
+    play.session.items[0].kind = stage(8);
+    open_with_statement(&mut play);
+    assert!(!play.screen().contains("t chapter"), "{}", play.screen());
+
+    play.event(Event::Notice(Notice::info("Press p to go back.")));
+    let screen = play.screen();
+    assert!(screen.contains("t chapter  i instructions"), "{screen}");
 }
 
 #[test]

@@ -19,8 +19,7 @@ pub(super) fn opening(session: &Session, offers: Vec<String>, rows: usize) -> Ve
         lines.extend(notice::full_width(session, &Notice::info(remark)));
     }
 
-    lines.extend(statement(session, rows.saturating_sub(lines.len())));
-    lines
+    with_statement(session, lines, rows)
 }
 
 /// Renders one row, which also has the status of a run, so that the statement doesn't move.
@@ -70,9 +69,10 @@ fn remarks(session: &Session) -> Vec<String> {
     remarks
 }
 
-/// Renders as much of the current task as fits, and the keys for reading more.
-pub(super) fn statement(session: &Session, rows: usize) -> Vec<String> {
-    let has_key_row = rows > 0 && !key_row::is_taken(session) && !offers_code(session);
+/// Fills the `rows` below the lines `above` with the current task, and the keys for reading more.
+pub(super) fn with_statement(session: &Session, above: Vec<String>, rows: usize) -> Vec<String> {
+    let rows = rows.saturating_sub(above.len());
+    let has_key_row = rows > 0 && !key_row::is_taken(session) && !key_row::is_among(&above);
     let room = rows - usize::from(has_key_row);
 
     let text = task_text(session, room);
@@ -88,14 +88,7 @@ pub(super) fn statement(session: &Session, rows: usize) -> Vec<String> {
     if lines.len() < rows {
         lines.insert(0, String::new());
     }
-    lines
-}
-
-/// Whether the screen already explains the key that gets the stage's code, which has to come first.
-fn offers_code(session: &Session) -> bool {
-    let offers = &session.current.details.code_offers;
-    let offers_patch = offers.patch.as_ref().is_some_and(|patch| patch.applies);
-    offers.start.is_some() || (offers_patch && session.is_not_started())
+    [above, lines].concat()
 }
 
 /// Returns the Markdown of the current part, or of the whole exercise if that has no text of its own.
@@ -142,6 +135,11 @@ fn offers(session: &Session, rest: Option<String>) -> Vec<String> {
         offers.pop();
     }
     offers
+}
+
+/// Returns the key that opens what the learner should read before they start, if there is anything.
+pub(super) fn reading_key(session: &Session) -> Option<&'static str> {
+    next_chapter(session).map(|(key, ..)| key)
 }
 
 /// Returns a chapter that the roadmap puts before the exercise, or else the exercise's own if that is
