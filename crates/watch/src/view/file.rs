@@ -18,7 +18,7 @@ fn file(session: &Session) -> String {
     }
 }
 
-/// Renders the file's whole path for the footer. A long one continues on a second row.
+/// Renders the file's whole path. A long one continues on a second row.
 pub(super) fn lines(session: &Session) -> Vec<String> {
     let width = session.size.width;
     let file = file(session);
@@ -70,16 +70,4 @@ pub(super) fn link_beside(session: &Session, fact: &str) -> String {
     let width = session.size.width;
     let room = width.saturating_sub(text::width(fact) + 2);
     justify(&link(session, room), fact, width, &session.style)
-}
-
-/// Like [`link_beside`], but leaves out the fact if only the whole path fits. A terminal without
-/// hyperlinks can still recognize a whole path.
-pub(super) fn link_before(session: &Session, fact: &str) -> String {
-    let width = session.size.width;
-    let whole = link(session, usize::MAX);
-    if text::width(&whole) <= width {
-        justify(&whole, fact, width, &session.style)
-    } else {
-        link_beside(session, fact)
-    }
 }

@@ -15,23 +15,27 @@ const LOW_ON_TIME: Duration = Duration::from_secs(5 * 60);
 /// A long title is cut to make room for the facts next to it, but never to less than this.
 const MIN_TITLE_WIDTH: usize = 12;
 
-/// Renders the header. If it `names_file`, the path takes the place of the less useful names.
+/// In a lower terminal, a path's second row would cut off the first failure.
+const MIN_HEIGHT_FOR_LONG_PATH: usize = 11;
+
+/// Renders the header. If it `names_file`, the path takes the place of the names.
 pub(super) fn lines(session: &Session, rows: usize, names_file: bool) -> Vec<String> {
     let header = Header::of(session);
-    let first_line = if names_file {
-        header.file_line()
+    let mut lines = if names_file {
+        header.file_lines()
     } else if rows == 1 {
-        header.name_line()
+        vec![header.name_line()]
     } else {
-        header.breadcrumb_line()
+        vec![header.breadcrumb_line(), header.title_line(), rule(session)]
     };
-    if rows == 1 {
-        return vec![first_line];
-    }
 
-    let mut lines = vec![first_line, header.title_line(), rule(session)];
-    lines.truncate(rows);
+    lines.resize(rows, String::new());
     lines
+}
+
+/// Returns the height of a header that names the file.
+pub(super) fn file_rows(session: &Session) -> usize {
+    Header::of(session).file_lines().len()
 }
 
 /// The exercise that the header describes, which is the one that just passed if there is one.
@@ -62,12 +66,28 @@ impl<'a> Header<'a> {
         }
     }
 
-    fn file_line(&self) -> String {
+    /// Renders the whole path and an interview's clock, or else the position if that fits too.
+    fn file_lines(&self) -> Vec<String> {
         let session = self.session;
-        match self.clock() {
-            Some(clock) => file::link_beside(session, &clock),
-            None => file::link_before(session, &session.style.paint(Tone::Dim, self.position())),
+        let style = &session.style;
+        let width = session.size.width;
+
+        let clock = self.clock();
+        let position = style.paint(Tone::Dim, self.position());
+        let fact = clock.as_ref().unwrap_or(&position);
+
+        let mut lines = file::lines(session);
+        let path_end = lines.pop().unwrap_or_default();
+        let has_room_for_fact = text::width(&path_end) + "  ".len() + text::width(fact) <= width;
+        lines.push(justify(&path_end, fact, width, style));
+        if clock.is_some() && !has_room_for_fact {
+            lines.push(justify("", fact, width, style));
         }
+
+        if lines.len() > 1 && session.size.height < MIN_HEIGHT_FOR_LONG_PATH {
+            return vec![file::link_beside(session, fact)];
+        }
+        lines
     }
 
     fn name_line(&self) -> String {

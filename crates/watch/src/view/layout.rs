@@ -5,7 +5,7 @@ use std::ops::Range;
 use backlings_ui::verdict;
 
 use super::pass::PASS_ROWS;
-use super::{file, hints, notice, pager_text};
+use super::{file, header, hints, notice, pager_text};
 use crate::session::{Layout, Notice, Pager, Session, Source, Work};
 
 /// The heights of the header and the footer, from the full size down. Each pair comes with the
@@ -59,13 +59,13 @@ pub(super) fn margins(session: &Session, body: usize) -> (usize, usize) {
     let path_rows = file::lines(session).len();
     let mut margins = (0, usize::from(height >= 3));
     for ((above, below), _) in MARGINS.into_iter().filter(|(_, min)| height >= *min) {
-        // A footer of one row has no path.
-        let below = if below > 1 {
-            below + path_rows - 1
-        } else {
-            below
+        // The header has the path if the footer is only the key bar.
+        margins = match below {
+            1 => (header::file_rows(session), below),
+            _ => (above, below + path_rows - 1),
         };
-        margins = (above, below);
+
+        let (above, below) = margins;
         if above + body + below <= height {
             break;
         }

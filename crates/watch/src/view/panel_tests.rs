@@ -121,6 +121,9 @@ fn every_state_names_the_file_to_edit() {
         state(&mut play);
         at_every_size(&mut play, |screen, description| {
             assert!(screen.contains("/first_step_back.py"), "{description}");
+            let has_start = screen.contains("exercises/01_data_structures/");
+            let is_lowest_panel = screen.lines().count() == 10;
+            assert!(has_start || is_lowest_panel, "{description}");
         });
     }
 }
