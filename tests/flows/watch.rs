@@ -26,7 +26,7 @@ fn saving_judges_the_exercise_and_advances_on_a_pass() {
     watch.send("a");
     watch.wait_for_text("Explanation of one");
     watch.send("q");
-    watch.wait_for_text("1/3 done");
+    watch.wait_for_text("1/3 steps done");
     let after = workspace.root().join("solutions/01_numbers/one/after.md");
     eventually("the explanation to be written", || after.exists());
     let done = workspace.progress();

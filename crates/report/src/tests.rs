@@ -4,12 +4,14 @@ use backlings_course::Language::{self, Go, Python, Rust};
 use backlings_course::{Course, FULL_ROADMAP};
 use backlings_judge::Invocation;
 use backlings_progress::Store;
+use backlings_study::Sequence;
 use backlings_workspace::{Context, Workspace, languages, planning};
 use jiff::civil::{Date, date};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::checklist::readiness;
+use crate::list;
 use crate::progress::Progress;
 use crate::roadmap::RoadmapJson;
 
@@ -177,7 +179,7 @@ fn the_panel_has_the_roadmaps_total_and_no_row_that_reports_nothing() {
     let guide = context.course.guide().unwrap();
     let lines = crate::progress::text::panel(&Progress::new(context, &guide).unwrap(), 14);
 
-    let roadmap = backlings_study::Sequence::of_roadmap(&context.course, context.store.progress());
+    let roadmap = Sequence::of_roadmap(&context.course, context.store.progress());
     let total = format!(" 0/{} steps done", roadmap.completion().total);
     assert!(
         lines[0].ends_with(&total) && lines.len() <= 12,
@@ -188,6 +190,24 @@ fn the_panel_has_the_roadmaps_total_and_no_row_that_reports_nothing() {
     assert!(text.contains("Next steps"), "{text}");
     for empty in ["Review ", "Unfinished", "Weak spots", "Current", "0 hints"] {
         assert!(!text.contains(empty), "{text}");
+    }
+}
+
+#[test]
+fn the_list_of_the_full_roadmap_has_its_total() {
+    for language in [Rust, Python, Go] {
+        let context = &Learner::new(FULL_ROADMAP, &[language]).context;
+        let query = list::Query {
+            filters: &[],
+            filter: list::parse(&context.course, &[]).unwrap(),
+            wants_overview: true,
+        };
+        let lines = list::render(&list::Learner::of(context), &query).unwrap();
+
+        let roadmap = Sequence::of_roadmap(&context.course, context.store.progress());
+        let total = format!("0 of {} steps done", roadmap.completion().total);
+        let ending = lines[lines.len() - 6..].join(" ");
+        assert!(ending.contains(&total), "{total} in {language}: {ending}");
     }
 }
 

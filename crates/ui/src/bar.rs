@@ -4,10 +4,10 @@ use backlings_base::text;
 
 use super::style::{Mark, Style, Tone};
 
-/// Renders `█████░░░░░ 12/300 done` in at most `columns` columns. If space is tight, only the
+/// Renders `█████░░░░░ 12/300 steps done` in at most `columns` columns. If space is tight, only the
 /// numbers are shown.
 pub fn bar(done: usize, total: usize, columns: usize, style: &Style) -> String {
-    labeled(done, total, "done", columns, style)
+    labeled(done, total, "steps done", columns, style)
 }
 
 /// Like [`bar`], with `label` after the numbers.
@@ -60,7 +60,7 @@ mod tests {
     #[test]
     fn the_bar_fits_every_width() {
         let style = Style::plain();
-        assert_eq!(bar(1, 2, 18, &style), "████░░░░░ 1/2 done");
+        assert_eq!(bar(1, 2, 24, &style), "████░░░░░ 1/2 steps done");
         for columns in 0..200 {
             assert!(text::width(&bar(17, 300, columns, &style)) <= columns);
         }

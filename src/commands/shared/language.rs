@@ -1,7 +1,6 @@
 //! The options and the questions with which a learner chooses a language.
 
 use backlings_base::exit::{UsageError, bail_usage};
-use backlings_base::text::count;
 use backlings_course::{Course, Language};
 use backlings_judge::Toolchain;
 use backlings_progress::Languages;
@@ -218,12 +217,9 @@ fn has_problems(course: &Course, language: Language) -> bool {
 
 /// Says what a language is available for.
 fn describe(course: &Course, language: Language) -> String {
-    let own = coverage(course, &[language]);
-    let total = course.exercises().len();
-    let scope = if own == total {
-        "every exercise".into()
-    } else {
-        format!("{own} of {total} exercises")
+    let scope = match coverage(course, &[language]) {
+        100 => "the whole course".into(),
+        percent => format!("{percent}% of the course"),
     };
     let next = if has_problems(course, language) {
         ""
@@ -238,15 +234,17 @@ fn second_languages(course: &Course, first: Language, others: &[Language]) -> Ve
     let own = coverage(course, &[first]);
     let rows = others.iter().map(|other| {
         let added = coverage(course, &[first, *other]) - own;
-        format!("{other:<6}  adds {}", count(added, "exercise"))
+        format!("{other:<6}  adds {added}% of the course")
     });
-    let rest = count(course.exercises().len() - own, "exercise");
-    let none = format!("None    leaves out {rest}, including the coding problems");
+    let rest = 100 - own;
+    let none = format!("None    leaves out {rest}%, including the coding problems");
     rows.chain([none]).collect()
 }
 
-/// Counts the exercises that a learner with these languages can do.
+/// Returns the percentage of the exercises that a learner with these languages can do, rounded down.
+/// A count would compete with the roadmap's total of steps.
 fn coverage(course: &Course, accepted: &[Language]) -> usize {
-    let exercises = course.exercises().iter();
-    exercises.filter_map(|it| it.pick_version(accepted)).count()
+    let exercises = course.exercises();
+    let versions = exercises.iter().filter_map(|it| it.pick_version(accepted));
+    100 * versions.count() / exercises.len().max(1)
 }

@@ -230,7 +230,7 @@ fn two_watch_modes_record_one_pass() {
     gate.open();
     for terminal in [first, second] {
         terminal.wait_for("the pass", |text| {
-            text.contains("2/4 done") && !text.contains(CHECKING)
+            text.contains("2/4 steps done") && !text.contains(CHECKING)
         });
     }
     assert_eq!(project.attempts(), attempts + 1);
@@ -254,7 +254,7 @@ fn a_waiting_side_stage_is_checked_once_a_later_stage_has_passed() {
     save(&project, "one extra two");
     terminal.wait_for_text(CHECKING);
     gate.open();
-    terminal.wait_for_text("3/5 done");
+    terminal.wait_for_text("3/5 steps done");
     assert!(project.is_done("extra"));
 }
 

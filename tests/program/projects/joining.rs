@@ -254,20 +254,20 @@ fn resetting_a_passed_stage_makes_the_skipped_ones_after_it_pending() {
 fn one_key_skips_ahead_to_the_next_block_and_another_goes_back() {
     let project = stuck_in_week_one();
     let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "one"]));
-    terminal.wait_for_text("0/4 done");
+    terminal.wait_for_text("0/4 steps done");
     terminal.send("w");
     terminal.wait_for_text("Skip ahead to two");
     terminal.send("j");
     terminal.wait_for_text("(y/n)");
     terminal.send("y");
     terminal.wait_for("the shorter roadmap", |text| {
-        text.contains("now has the starting code") && text.contains("0/3 done")
+        text.contains("now has the starting code") && text.contains("0/3 steps done")
     });
     assert_eq!(project.read_own("main.sh"), script("one"));
     assert_has(&project.succeed(&["progress"]), "Week 2 of 2");
     terminal.send("u");
     terminal.wait_for("the stage that was left", |text| {
-        text.contains("The title of one") && text.contains("0/4 done")
+        text.contains("The title of one") && text.contains("0/4 steps done")
     });
     assert_eq!(project.read_own("main.sh"), script("mine"));
 }

@@ -79,9 +79,9 @@ fn what_a_build_writes_does_not_bring_back_the_project() {
     write(&project.own("go.sum"), "checksums\n");
     project.solve("plain");
     let screen = terminal.wait_for("a response to the save", |text| {
-        text.contains("3/4 done") || text.contains("has changed")
+        text.contains("3/4 steps done") || text.contains("has changed")
     });
-    assert_has(&screen, "3/4 done");
+    assert_has(&screen, "3/4 steps done");
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn one_key_puts_the_project_first_until_it_is_pressed_again() {
     terminal.wait_for_text("Next: plain");
     terminal.wait_for_text("Press Tab to continue this project with three");
     // The first stage has passed as a regression test.
-    terminal.wait_for_text("2/4 done");
+    terminal.wait_for_text("2/4 steps done");
     assert!(project.is_done("one"));
     terminal.send("\t");
     terminal.wait_for_text("This is stage 3 of 3");

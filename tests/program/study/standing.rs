@@ -80,7 +80,11 @@ fn started_work_is_marked_everywhere_until_it_is_reset() {
     let list = project.stdout_of(&["list", "status=started"]);
     assert_has_all(
         &list,
-        &["Week 1: Counting", "Outside your roadmap", "2 started"],
+        &[
+            "Week 1: Counting",
+            "Outside your roadmap",
+            "2 exercises started",
+        ],
     );
     assert_has_all(
         &index(),

@@ -119,7 +119,7 @@ fn a_review_outside_the_roadmap_starts_without_changing_the_count() {
     let screen = watch.wait_for("the review", |text| {
         text.contains("Reset third for review.") && text.contains("q quit")
     });
-    assert!(screen.contains("0/2 done"), "{screen}");
+    assert!(screen.contains("0/2 steps done"), "{screen}");
     assert!(
         screen.contains("review ·") && !screen.contains("Not started"),
         "{screen}"
@@ -138,7 +138,7 @@ fn skipping_in_another_terminal_changes_the_list() {
     });
     project.run(&["skip", "early"]);
     watch.wait_for("the exercise that is left", |text| {
-        text.contains("· third") && text.contains("0/1 done")
+        text.contains("· third") && text.contains("0/1 steps done")
     });
 }
 
@@ -166,7 +166,7 @@ fn the_search_covers_the_whole_course() {
     watch.wait_for_text("0 found, and 1 elsewhere in the course");
     watch.send("\r");
     watch.wait_for("the exercise", |text| {
-        text.contains("exercise (extra)") && text.contains("0/2 done")
+        text.contains("exercise (extra)") && text.contains("0/2 steps done")
     });
 }
 
@@ -214,7 +214,7 @@ fn one_key_begins_the_next_task_of_the_plan() {
     assert!(created.status.success(), "{}", stderr(&created));
     let watch = watch(&project, &["watch", "third"]);
     watch.wait_for("the agenda", |text| {
-        text.contains("b  Plan: ") && text.contains("0/3 done")
+        text.contains("b  Plan: ") && text.contains("0/3 steps done")
     });
     for command in ["plan", "progress"] {
         assert!(stdout(&project.run(&[command])).contains(" 0/3 steps done"));

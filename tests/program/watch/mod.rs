@@ -323,7 +323,7 @@ fn pressing_v_starts_a_due_review() {
     fs::write(workspace.root().join(".backlings/history.jsonl"), long_ago).unwrap();
     workspace.save("two", 2);
     let mut watch = workspace.watch(&[]);
-    watch.wait_for_text("1/3 done");
+    watch.wait_for_text("1/3 steps done");
     watch.send("v");
     watch.wait_for_text("Review two from scratch?");
     watch.send("n");
@@ -343,7 +343,7 @@ fn pressing_v_starts_a_due_review() {
         stub("two")
     );
     // The exercise still counts as done, and rechecking completed exercises skips it.
-    watch.wait_for_text("1/3 done");
+    watch.wait_for_text("1/3 steps done");
     let new_answer = format!("// Written again.\n{}", answer("two", 2));
     fs::write(workspace.file("two"), new_answer).unwrap();
     watch.wait_for_text("Press Enter to continue.");

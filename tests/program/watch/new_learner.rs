@@ -26,7 +26,10 @@ fn a_tip_is_not_repeated_after_a_restart() {
     for name in &names[..5] {
         project.mark_done(name);
     }
-    for (name, count, has_tip) in [("sixth", "6/8 done", true), ("seventh", "7/8 done", false)] {
+    for (name, count, has_tip) in [
+        ("sixth", "6/8 steps done", true),
+        ("seventh", "7/8 steps done", false),
+    ] {
         let mut watch = Terminal::spawn(&project.workspace(), &["watch", name]);
         watch.wait_for_text("Not started");
         project.solve(name);

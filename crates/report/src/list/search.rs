@@ -6,7 +6,7 @@ use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, Language, Level};
 use backlings_judge::needs::missing_software;
 use backlings_study::plan::rank;
-use backlings_study::{Optional, is_skipped, today, why_optional};
+use backlings_study::{Completion, Optional, is_skipped, roadmap_exercises, today, why_optional};
 use backlings_ui::{Style, Tone, output};
 
 use super::{Learner, Listing, MISSING_SERVER, MOCK_INTERVIEW};
@@ -48,17 +48,22 @@ pub(super) fn search_results(
     Ok(lines)
 }
 
-/// Counts the exercises that a filter has selected.
+/// Counts the steps of the exercises that a filter has selected, as the roadmap's total does.
 pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<String> {
     let learner = listing.learner;
     let progress = learner.progress;
 
-    let done = selected.iter().filter(|it| progress.is_done(&it.name));
-    let mut summary = format!(
-        "{}, {} done",
-        count(selected.len(), "exercise"),
-        done.count()
-    );
+    // The warm-up only counts for a learner who chose it.
+    let roadmap = roadmap_exercises(learner.course, progress);
+    let (warm_up, counted): (Vec<&Exercise>, Vec<&Exercise>) =
+        selected.iter().partition(|exercise| {
+            learner.course.is_warm_up(exercise)
+                && why_optional(progress, exercise).is_none()
+                && !roadmap.iter().any(|it| it.name == exercise.name)
+        });
+
+    let Completion { done, total } = Completion::of_steps(progress, counted);
+    let mut summary = format!("{done} of {} done", count(total, "step"));
     let is_selected = |name: &str| selected.iter().any(|it| it.name == name);
     let started = learner
         .unfinished
@@ -66,7 +71,7 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
         .filter(|unfinished| is_selected(&unfinished.name))
         .count();
     if started > 0 {
-        summary += &format!(", {started} started");
+        summary += &format!(", {} started", count(started, "exercise"));
     }
 
     let optional_because = |reason| -> Vec<&Exercise> {
@@ -82,20 +87,29 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
         .iter()
         .filter(|it| is_skipped(progress, it))
         .count();
+
+    let mut left_out = Vec::new();
     if skipped > 0 {
-        summary += &format!(", {skipped} skipped");
+        left_out.push(count(skipped, "skipped exercise"));
+    }
+    if !warm_up.is_empty() {
+        left_out.push(count(warm_up.len(), "warm-up exercise"));
     }
     let extra_stages = optional_because(Optional::ExtraStage);
     if !extra_stages.is_empty() {
-        summary += &format!(", {}", count(extra_stages.len(), "optional stage"));
+        left_out.push(count(extra_stages.len(), "optional stage"));
     }
     let optional = optional_because(Optional::OtherLanguage);
     if !optional.is_empty() {
+        let exercises = count(optional.len(), "optional exercise");
         let languages = crate::language::offered_in(&optional);
-        summary += &format!(", {} optional (in {languages})", optional.len());
+        left_out.push(format!("{exercises} (in {languages})"));
+    }
+    if !left_out.is_empty() {
+        summary += &format!(". Not counted: {}", left_out.join(", "));
     }
 
-    let mut lines = vec![summary];
+    let mut lines = output::paragraph(&format!("{summary}."));
     if required.iter().any(|it| missing_software(it).is_some()) {
         lines.extend(text::wrap(MISSING_SERVER, output::page(), "", ""));
     }

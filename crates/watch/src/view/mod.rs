@@ -35,7 +35,7 @@ use line::{fit_keys, justify, keys_width, rule};
 pub(crate) use transcript::Transcript;
 
 /// The width of the progress bar and its numbers when they share a row with the file's path.
-const SHORT_BAR_WIDTH: usize = 24;
+const SHORT_BAR_WIDTH: usize = 30;
 
 /// Returns the lines of the screen from top to bottom, clipped to the terminal size.
 pub fn frame(session: &Session) -> Vec<String> {
@@ -112,7 +112,7 @@ fn footer(session: &Session, rows: usize) -> Vec<String> {
         _ if rows == path.len() + 2 => {
             // The bar shares its row with the path, and shrinks to just the numbers if it has to.
             let beside_path = width.saturating_sub(text::width(&path_end) + 2);
-            let min_width = text::width(&format!("{done}/{total} done"));
+            let min_width = text::width(&format!("{done}/{total} steps done"));
             let bar_width = beside_path.min(SHORT_BAR_WIDTH).max(min_width);
             let short_bar = bar::bar(done, total, bar_width, style);
             let last_rows = vec![justify(&path_end, &short_bar, width, style), keys];

@@ -47,7 +47,7 @@ fn a_part_gets_one_pass_screen_even_without_a_save() {
         "Deletes, 20 min",
         "2. Reuse it.",
         "step 2/2",
-        "1/2 done",
+        "1/2 steps done",
     ] {
         assert!(screen.contains(words), "{words}:\n{screen}");
     }
@@ -83,7 +83,7 @@ fn untouched_code_passes_no_part() {
     let (mut play, verdict) = halfway();
     play.event(Event::Untouched);
     play.judgement(Some(verdict), None);
-    assert!(play.screen().contains("0/2 done"));
+    assert!(play.screen().contains("0/2 steps done"));
 }
 
 /// Reports that the first part has passed, while the second one's tests are still running.

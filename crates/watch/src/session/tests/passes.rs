@@ -27,7 +27,7 @@ fn a_pass_is_recorded_first_and_the_next_exercise_becomes_current() {
         "✓ Passed: 2 tests",
         "Order.",
         "Next: c",
-        "2/3 done",
+        "2/3 steps done",
         "Next: exercises/01_data_structures/c/c.rs",
         "s solution",
         "All about a",
