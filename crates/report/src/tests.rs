@@ -194,6 +194,25 @@ fn the_panel_has_the_roadmaps_total_and_no_row_that_reports_nothing() {
 }
 
 #[test]
+fn the_panel_names_a_current_exercise_that_is_outside_the_roadmap() {
+    let mut learner = Learner::new("junior", &[Rust]);
+    let store = &mut learner.context.store;
+    store
+        .update(|it| it.set_current("worker_pool_bounded"))
+        .unwrap();
+
+    let context = &learner.context;
+    let guide = context.course.guide().unwrap();
+    let lines = crate::progress::text::panel(&Progress::new(context, &guide).unwrap(), 14);
+
+    let row = lines.iter().find(|line| line.contains("Current"));
+    assert!(
+        row.is_some_and(|it| it.contains("worker_pool_bounded")),
+        "{lines:#?}"
+    );
+}
+
+#[test]
 fn the_list_of_the_full_roadmap_has_its_total() {
     for language in [Rust, Python, Go] {
         let context = &Learner::new(FULL_ROADMAP, &[language]).context;
