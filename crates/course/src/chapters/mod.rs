@@ -4,6 +4,7 @@ pub(crate) mod afterword;
 pub(crate) mod figure;
 pub(crate) mod flashcards;
 pub(crate) mod glossary;
+pub(crate) mod headings;
 pub mod language_tabs;
 mod lookup;
 pub mod questions;

@@ -2,10 +2,9 @@
 
 use std::ops::Range;
 
-use backlings_base::text::one_line;
-use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
+use pulldown_cmark::HeadingLevel;
 
-use crate::escape_controls;
+use super::headings::headings;
 
 /// The level 2 heading of the questions about a whole topic.
 pub(crate) const INTERVIEW: &str = "Interview questions";
@@ -61,36 +60,4 @@ pub fn under<'c>(title: &str, chapter: &'c str) -> Vec<Question<'c>> {
         }
     }
     questions
-}
-
-/// A heading and its byte offsets in the chapter.
-struct Heading {
-    level: HeadingLevel,
-    text: String,
-    start: usize,
-    end: usize,
-}
-
-/// Returns the headings of levels 1 to 3.
-fn headings(chapter: &str) -> Vec<Heading> {
-    let mut headings = Vec::new();
-    let mut text = String::new();
-    for (event, range) in Parser::new(chapter).into_offset_iter() {
-        match event {
-            Event::Start(Tag::Heading { .. }) => text.clear(),
-            Event::Text(part) | Event::InlineHtml(part) => text.push_str(&part),
-            Event::Code(code) => text.extend(["`", &code, "`"]),
-            Event::End(TagEnd::Heading(level)) if level <= HeadingLevel::H3 => {
-                headings.push(Heading {
-                    level,
-                    // A character reference such as `&#27;` can produce a control character.
-                    text: escape_controls(&one_line(&text)).into_owned(),
-                    start: range.start,
-                    end: range.end,
-                });
-            }
-            _ => {}
-        }
-    }
-    headings
 }
