@@ -5,7 +5,7 @@ use backlings_base::text::count;
 use backlings_course::{Exercise, Section, Status, Topic, standard_names, unknown};
 use backlings_report::book::SinglePage;
 use backlings_report::language::language_mark;
-use backlings_study::{reading, teaches_other_language};
+use backlings_study::{PassedParts, reading, teaches_other_language};
 use backlings_ui::{Mark, Style, Tone, invocation, markdown, output};
 use backlings_workspace::Context;
 use backlings_workspace::reading::{chapter, record_reading};
@@ -15,7 +15,7 @@ use super::shared::candidates::chapter_names;
 use super::shared::interview_help::allow_chapter;
 use super::shared::open;
 use super::shared::options::{Global, ReportFormat};
-use super::shared::pager::page;
+use super::shared::pager::{page, page_from};
 
 /// Options for `backlings read`.
 #[derive(Debug, clap::Args)]
@@ -51,11 +51,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         });
     }
 
-    let lines = chapter_lines(context, &word, topic, section)?;
+    let (lines, top) = chapter_lines(context, &word, topic, section)?;
     let id = section.id.clone();
     let failure = record_reading(&context.course, &mut context.store, &id);
     failure.iter().for_each(output::note);
-    page(&lines)
+    page_from(&lines, top)
 }
 
 /// Prints a topic, a chapter or the whole course as one HTML page.
@@ -76,13 +76,14 @@ fn export(context: &Context, word: &str, topic: Option<&Topic>) -> anyhow::Resul
     output::text(&SinglePage::new(&context.course, wanted)?.render())
 }
 
-/// Renders a chapter in the learner's language, followed by its exercises.
+/// Renders a chapter in the learner's language, followed by its exercises. Also returns the index of
+/// the line to start reading at.
 fn chapter_lines(
     context: &Context,
     word: &str,
     topic: &Topic,
     section: &Section,
-) -> anyhow::Result<Vec<String>> {
+) -> anyhow::Result<(Vec<String>, usize)> {
     let course = &context.course;
     let progress = context.store.progress();
 
@@ -104,7 +105,24 @@ fn chapter_lines(
     let mut lines = markdown::lines(&chapter, output::page(), &style);
     lines.push(String::new());
     lines.extend(exercises(context, section, &style));
-    Ok(lines)
+
+    let heading = exercise.and_then(|exercise| chapter_section(context, exercise, section));
+    let top = heading.and_then(|it| markdown::heading_row(&chapter, it, output::page(), &style));
+    Ok((lines, top.unwrap_or(0)))
+}
+
+/// Returns the heading that an exercise's current part names, if `section` has the exercise's chapter.
+fn chapter_section<'e>(
+    context: &Context,
+    exercise: &'e Exercise,
+    section: &Section,
+) -> Option<&'e str> {
+    if context.course.section_of(exercise)?.id != section.id {
+        return None;
+    }
+
+    let number = PassedParts::of(context.store.progress(), exercise).current(None)?;
+    exercise.parts[number - 1].chapter_section.as_deref()
 }
 
 #[derive(Serialize)]

@@ -28,6 +28,7 @@ pub use chapters::afterword::Afterword;
 pub use chapters::figure::Figure;
 pub use chapters::flashcards::{Flashcard, FlashcardKind};
 pub use chapters::glossary::bare_term;
+pub use chapters::headings::from_heading;
 pub use chapters::term_search::contains_words;
 pub use chapters::{language_tabs, questions};
 pub use course::{BrokenExercise, Course};

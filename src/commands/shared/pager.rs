@@ -10,11 +10,16 @@ use backlings_ui::{output, terminal};
 
 /// Prints `lines`, using a pager if they don't fit on the screen. A dumb terminal can't run one.
 pub(crate) fn page(lines: &[String]) -> anyhow::Result<()> {
+    page_from(lines, 0)
+}
+
+/// Like [`page`], but `less` starts at the line with the index `top`. Other pagers start at the first.
+pub(crate) fn page_from(lines: &[String], top: usize) -> anyhow::Result<()> {
     let rows = console::Term::stdout().size_checked();
     let fits = rows.is_none_or(|(rows, _)| lines.len() < usize::from(rows));
     if !fits
         && !terminal::is_dumb()
-        && let Some(mut pager) = pager()
+        && let Some(mut pager) = pager(top)
     {
         let started = Instant::now();
         let text = lines.join("\n") + "\n";
@@ -30,15 +35,18 @@ pub(crate) fn page(lines: &[String]) -> anyhow::Result<()> {
     output::lines(lines)
 }
 
-fn pager() -> Option<std::process::Child> {
+fn pager(top: usize) -> Option<std::process::Child> {
     let chosen = std::env::var("PAGER").ok();
     let chosen = chosen.filter(|line| !line.trim().is_empty());
     let mut command = command_line::command(chosen.as_deref().unwrap_or("less"));
     command.stdin(Stdio::piped());
-    if std::env::var_os("LESS").is_none() {
-        // Pass colors through (R) and leave the text on the screen after quitting (X).
-        command.env("LESS", "RX");
+
+    // By default, pass colors through (R) and leave the text on the screen after quitting (X).
+    let mut less_options = std::env::var_os("LESS").unwrap_or_else(|| "RX".into());
+    if top > 0 {
+        less_options.push(format!(" +{}g", top + 1));
     }
+    command.env("LESS", less_options);
 
     log::info!("starting the pager");
     command.spawn().log_error("starting the pager")

@@ -3,5 +3,6 @@
 mod afterword;
 mod book;
 #[cfg(unix)]
+mod chapter_section;
 mod quiz;
 mod read;

@@ -33,7 +33,9 @@ pub fn under<'c>(title: &str, chapter: &'c str) -> Vec<Question<'c>> {
         return Vec::new();
     }
 
-    let headings = headings(chapter);
+    let mut headings = headings(chapter);
+    headings.retain(|heading| heading.level <= HeadingLevel::H3);
+
     let mut questions = Vec::new();
     let mut is_under_title = false;
     for (index, heading) in headings.iter().enumerate() {

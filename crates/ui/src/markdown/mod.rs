@@ -10,7 +10,7 @@ pub use unwrap::unwrap_paragraphs;
 
 use backlings_base::encoding::without_bom;
 use backlings_base::text::{self, shell};
-use backlings_course::Figure;
+use backlings_course::{Figure, from_heading};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 use super::style::{Mark, Style, Tone};
@@ -45,6 +45,13 @@ pub fn lines(source: &str, columns: usize, style: &Style) -> Vec<String> {
         page.lines.pop();
     }
     page.lines
+}
+
+/// Returns the index among [`lines`] of the first heading that has this text, if there is one.
+pub fn heading_row(source: &str, heading: &str, columns: usize, style: &Style) -> Option<usize> {
+    let rest = from_heading(source, heading)?;
+    let all_rows = lines(source, columns, style).len();
+    Some(all_rows.saturating_sub(lines(rest, columns, style).len()))
 }
 
 /// Removes a text's own title, for a page or screen that already has one.

@@ -140,7 +140,10 @@ impl EffectRunner {
             Effect::Cancel => self.worker.cancel(),
             Effect::Advise(item, judged) => self.worker.enqueue(Job::Advise(item, judged)),
             Effect::RunMain(item, judged) => self.worker.enqueue(Job::RunMain(item, judged)),
-            Effect::LoadChapter(item) => events.extend(self.chapter_of(item)),
+            Effect::LoadChapter(item) => {
+                events.extend(self.chapter_of(item));
+                events.push(Event::OwnChapterShown);
+            }
             Effect::LoadReading(section) => {
                 events.extend(self.chapter(&section, None));
                 events.push(self.details());

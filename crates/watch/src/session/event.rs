@@ -224,6 +224,8 @@ pub enum Event {
     StageCheck(CheckEvent),
     /// A text to show in the pager, and its title.
     Show(super::Source, String),
+    /// The pager has just been opened with the current exercise's own chapter.
+    OwnChapterShown,
     /// An item's check with the real tool started (`None`) or finished.
     RealCheck(usize, Option<Box<Report>>),
     /// An incident's evidence was collected, or couldn't be.

@@ -13,6 +13,9 @@ pub trait Layout: Debug {
     /// Finds the hint with this index among the pager's lines.
     fn hint_rows(&self, session: &Session, index: usize, pager: &Pager) -> Option<Range<usize>>;
 
+    /// Finds the heading with this text among the pager's lines for a chapter.
+    fn heading_row(&self, session: &Session, chapter: &str, heading: &str) -> Option<usize>;
+
     /// Whether the latest hint can be shown without cutting off the first failure.
     fn hint_fits(&self, session: &Session) -> bool;
 

@@ -309,6 +309,7 @@ impl Session {
             Event::CodeOffers(offers) => self.current.details.code_offers = *offers,
             Event::Ask(question) => self.overlay = Some(Overlay::Confirm(question)),
             Event::Show(source, title) => self.open_pager(source, title),
+            Event::OwnChapterShown => self.scroll_to_chapter_section(),
             Event::Step(id, step) => self.step(id, step),
             Event::PartPassed(id, judged) => self.hold_early_pass(id, judged),
             Event::Judged {

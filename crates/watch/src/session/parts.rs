@@ -8,7 +8,7 @@ use backlings_study::PassedParts;
 use backlings_ui::markdown;
 use backlings_workspace::judging::Occasion;
 
-use super::{Effect, Judged, Overlay, Session, Work};
+use super::{Effect, Judged, Overlay, Session, Source, Work};
 
 /// How long a part's pass waits for the run to end. Otherwise, a complete answer to a fast exercise would
 /// flash a screen for each part, and count as several attempts.
@@ -171,6 +171,25 @@ impl Session {
                 markdown::without_title(&details.statement)
             ),
             _ => details.statement.clone(),
+        }
+    }
+
+    /// Returns the heading in the chapter that the current part's reading begins at, if it names one.
+    pub(crate) fn chapter_section(&self) -> Option<&str> {
+        let part = &self.current.details.parts[self.current_part()? - 1];
+        part.chapter_section.as_deref()
+    }
+
+    pub(super) fn scroll_to_chapter_section(&mut self) {
+        let page = self.page();
+        if let Some(heading) = self.chapter_section()
+            && let Some(Overlay::Pager(pager)) = &self.overlay
+            && let Source::Chapter(chapter) = &pager.source
+            && let Some(row) = self.layout.heading_row(self, chapter, heading)
+            && let Some(Overlay::Pager(pager)) = &mut self.overlay
+        {
+            pager.top = row;
+            pager.clamp(page);
         }
     }
 

@@ -42,7 +42,18 @@ fn names_a_key(text: &str) -> bool {
     text.contains("Press ") || text.contains(" press ")
 }
 
-pub(super) fn fits(session: &Session, offers: &[String]) -> bool {
+/// Adds the first of an offer's `wordings` that fits.
+pub(super) fn add_offer(session: &Session, offers: &mut Vec<String>, wordings: Vec<String>) {
+    for wording in wordings {
+        offers.push(wording);
+        if fits(session, offers) {
+            return;
+        }
+        offers.pop();
+    }
+}
+
+fn fits(session: &Session, offers: &[String]) -> bool {
     text::width(&sentence(offers)) <= session.size.width
 }
 

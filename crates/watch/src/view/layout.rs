@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use backlings_ui::verdict;
+use backlings_ui::{markdown, verdict};
 
 use super::pass::PASS_ROWS;
 use super::{file, header, hints, notice, pager_text};
@@ -30,6 +30,10 @@ impl Layout for ScreenLayout {
         let title = hint.first()?;
         let top = pager.lines.iter().position(|line| line == title)?;
         Some(top..top + hint.len())
+    }
+
+    fn heading_row(&self, session: &Session, chapter: &str, heading: &str) -> Option<usize> {
+        markdown::heading_row(chapter, heading, session.size.width, &session.style)
     }
 
     fn hint_fits(&self, session: &Session) -> bool {

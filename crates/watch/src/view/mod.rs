@@ -216,7 +216,7 @@ fn displaced_offer(session: &Session) -> Option<(String, &'static str)> {
     let everything = keybindings::key_name(Action::Everything);
     if session.passed.is_some() {
         Some((everything, "explanation"))
-    } else if session.is_not_started() {
+    } else if session.is_not_started() || session.is_part_pass_shown() {
         task::reading_key(session).map(|key| (key.into(), "chapter"))
     } else if layout::failure_rows(session) > 0 && !session.is_hint_shown() {
         Some((everything, "details"))

@@ -3,7 +3,7 @@
 use backlings_ui::markdown::preview;
 use backlings_ui::{Mark, Tone};
 
-use super::key_row;
+use super::{key_row, task};
 use crate::session::Session;
 
 /// The next part's task keeps these rows, however long the way to try the passed one is.
@@ -45,6 +45,9 @@ pub(super) fn lines(session: &Session, rows: usize) -> Option<Vec<String>> {
 
     let mut offers = vec!["Enter to see its tests".to_string()];
     offers.extend(task.rest.map(|rest| format!("i for {rest}")));
+    if session.chapter_section().is_some() {
+        task::offer_reading(session, &mut offers);
+    }
 
     lines.extend(how_to_try);
     if spare_rows > 0 {

@@ -119,32 +119,27 @@ fn offers(session: &Session, rest: Option<String>) -> Vec<String> {
     let rest = rest.or_else(|| has_later_parts.then(|| "all rules".into()));
     let mut offers = Vec::from_iter(rest.map(|rest| format!("i for {rest}")));
 
-    let Some((key, Chapter { title, minutes }, order)) = next_chapter(session) else {
-        return offers;
-    };
-    let wordings = [
-        format!("{key} to read \"{title}\" ({minutes} min){order}"),
-        format!("{key} to read the chapter ({minutes} min){order}"),
-        format!("{key} for the chapter"),
-    ];
-    for wording in wordings {
-        offers.push(wording);
-        if key_row::fits(session, &offers) {
-            break;
-        }
-        offers.pop();
-    }
+    offer_reading(session, &mut offers);
     offers
 }
 
-/// Returns the key that opens what the learner should read before they start, if there is anything.
-pub(super) fn reading_key(session: &Session) -> Option<&'static str> {
-    next_chapter(session).map(|(key, ..)| key)
+/// Adds what the learner should read next to the offers of the key row.
+pub(super) fn offer_reading(session: &Session, offers: &mut Vec<String>) {
+    if let Some((key, purposes)) = reading(session) {
+        let wordings = purposes.iter().map(|purpose| format!("{key} {purpose}"));
+        key_row::add_offer(session, offers, wordings.collect());
+    }
 }
 
-/// Returns a chapter that the roadmap puts before the exercise, or else the exercise's own if that is
-/// new. It comes with its key, and with " first" if the exercise builds on an earlier chapter.
-fn next_chapter(session: &Session) -> Option<(&'static str, &Chapter, &'static str)> {
+/// Returns the key that opens what the learner should read next, if there is anything.
+pub(super) fn reading_key(session: &Session) -> Option<&'static str> {
+    reading(session).map(|(key, _)| key)
+}
+
+/// Returns the key for the next reading, and what to say after the key, from the longest wording down.
+/// A chapter that the roadmap puts before the exercise comes first, then the current part's section,
+/// and then the exercise's own chapter if that is new.
+fn reading(session: &Session) -> Option<(&'static str, Vec<String>)> {
     let details = &session.current.details;
     if session.is_not_started()
         && let Some((_, chapter)) = details.reading.first()
@@ -154,10 +149,23 @@ fn next_chapter(session: &Session) -> Option<(&'static str, &Chapter, &'static s
         } else {
             ""
         };
-        return Some(("Enter", chapter, order));
+        return Some(("Enter", chapter_wordings(chapter, order)));
     }
 
     let chapter = session.item().chapter.as_ref()?;
+    if let Some(heading) = session.chapter_section() {
+        let whole = format!("to read \"{}\"", heading.replace('`', ""));
+        return Some(("t", vec![whole, "for the chapter".into()]));
+    }
+
     let is_new = session.is_new_chapter(session.current.item);
-    is_new.then_some(("t", chapter, ""))
+    is_new.then(|| ("t", chapter_wordings(chapter, "")))
+}
+
+fn chapter_wordings(Chapter { title, minutes }: &Chapter, order: &str) -> Vec<String> {
+    vec![
+        format!("to read \"{title}\" ({minutes} min){order}"),
+        format!("to read the chapter ({minutes} min){order}"),
+        "for the chapter".into(),
+    ]
 }

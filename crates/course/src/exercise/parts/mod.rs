@@ -27,6 +27,8 @@ pub struct Part {
     /// The titles of the statement's sections that its rules rely on, such as "Example".
     #[serde(default)]
     pub sections: Vec<String>,
+    /// The text of the heading at which the exercise's chapter opens while this part is current.
+    pub chapter_section: Option<String>,
     /// The stub's steps that it consists of, unless its title names them.
     #[serde(default)]
     pub steps: BTreeSet<u32>,

@@ -47,6 +47,7 @@ pub(crate) fn parts(bundle: &Bundle, exercise: &Exercise) -> Result<Parts, Cours
             steps: BTreeSet::new(),
             try_it: None,
             sections: Vec::new(),
+            chapter_section: None,
             tests: vec![match number {
                 1 => "*".into(),
                 _ => format!("part_{number}_*"),

@@ -90,12 +90,13 @@ fn prerequisite_problem(
     Some("comes later in info.toml")
 }
 
-/// Checks that the parts and `[rules]` name existing tests, and rules that the statement has.
+/// Checks that the parts and `[rules]` name existing tests, rules and headings.
 fn parts_and_rules(course: &Course, exercise: &Exercise) -> Vec<String> {
     let tests = course.apparent_tests(exercise).unwrap_or_default();
     let has_regression_tests = !course.regression_stages(exercise).is_empty();
     let mut errors = exercise.parts.errors(&tests, has_regression_tests);
     errors.extend(exercise.parts.minutes_error(exercise.minutes));
+    errors.extend(course.chapter_section_errors(exercise));
 
     let statement = course.problem_markdown(exercise).unwrap_or_default();
     errors.extend(exercise.part_text_errors(&statement));

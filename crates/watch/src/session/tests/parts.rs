@@ -10,7 +10,7 @@ fn halfway() -> (TestSession, Verdict) {
     let mut verdict = verdict(VerdictKind::TestsFailed, "v");
     verdict.expected = vec![verdict.failures[0].test.clone()];
     let parts = r#"[{"title": "Puts", "minutes": 10, "tests": ["what_*"]},
-                    {"title": "Deletes", "minutes": 20, "tests": ["deleted_*"]}]"#;
+                    {"title": "Deletes", "minutes": 20, "chapter_section": "Tombstones", "tests": ["deleted_*"]}]"#;
     verdict.parts = serde_json::from_str(parts).unwrap();
     let steps = verdict.parts.iter().zip(1..).map(|(part, number)| Step {
         exercise: "a".into(),
@@ -56,6 +56,33 @@ fn a_part_gets_one_pass_screen_even_without_a_save() {
     play.keys("r");
     play.judgement(Some(verdict), None);
     assert!(!play.session.is_part_pass_shown());
+}
+
+/// Opens the chapter, and returns its first row on the screen.
+fn first_row_of_chapter(play: &mut TestSession) -> String {
+    let filler = format!("{}\n\n", "Tombstones take room. ".repeat(9)).repeat(12);
+    let text = format!("# Hash tables\n\n{filler}### Tombstones\n\n{filler}");
+
+    assert_eq!(play.keys("t"), ["LoadChapter(0)"]);
+    play.event(Event::Show(Source::Chapter(text), "Chapter".into()));
+    play.event(Event::OwnChapterShown);
+    play.screen().lines().nth(1).unwrap().into()
+}
+
+#[test]
+fn the_chapter_opens_at_the_section_of_the_current_part() {
+    let (mut play, verdict) = halfway();
+    play.session.items[0].chapter = Some(chapter());
+    assert_eq!(first_row_of_chapter(&mut play), "Hash tables");
+    play.keys("q");
+
+    play.judgement(Some(verdict), None);
+    let screen = play.screen();
+    assert!(screen.contains("t to read \"Tombstones\""), "{screen}");
+    assert_eq!(first_row_of_chapter(&mut play), "Tombstones");
+
+    play.keys("g");
+    assert!(play.screen().contains("Hash tables"), "{}", play.screen());
 }
 
 #[test]
