@@ -18,6 +18,7 @@ mod gateway;
 mod go_modules;
 mod install;
 mod kit;
+mod maps;
 mod markers;
 mod options_page;
 #[cfg(unix)]

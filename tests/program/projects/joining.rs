@@ -90,17 +90,17 @@ fn a_late_entry_gets_the_nearest_map_without_that_stages_task() {
     let project = TestProject::official(&["--roadmap=senior", "--language=python"]);
     let path = project.workspace().join("projects/conduit/MAP.md");
 
-    for (stage, described) in [
-        ("conduit_limits", "conduit_postgres"),
-        ("conduit_replicas", "conduit_payments"),
-        ("conduit_read_replica", "conduit_payments"),
+    for (stage, has_postgres, has_worker) in [
+        ("conduit_limits", false, false),
+        ("conduit_replicas", true, false),
+        ("conduit_read_replica", true, true),
     ] {
         let output = project.unwrapped(&["reset", stage, "--language=python"]);
         assert_has(&output, "MAP.md first");
 
         let map = fs::read_to_string(&path).unwrap();
-        assert_has(&map, &format!("starting code of `{described}`"));
-        assert_has(&map, "Where things are");
+        assert_eq!(map.contains("PostgreSQL"), has_postgres, "{map}");
+        assert_eq!(map.contains("worker"), has_worker, "{map}");
         assert!(!map.contains("Where to start"), "{map}");
     }
 
