@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::fs;
 use std::io::Read;
-use std::net::TcpListener;
+use std::net::{TcpListener, TcpStream};
 
 use crate::support::pty::eventually;
 use crate::support::pty::{DEADLINE, Terminal};
@@ -37,15 +37,10 @@ pub(super) fn add_group(project: &TestProject, name: &str) {
     }
 }
 
-#[test]
-fn an_early_build_does_not_hold_up_another_exercise() {
-    let project = TestProject::course(&[
-        Exercise::answer("first"),
-        Exercise::answer("second").with_toml("group = 'endless'\n"),
-        Exercise::answer("third").with_toml("group = 'quick'\n"),
-    ]);
-    add_group(&project, "endless");
-    add_group(&project, "quick");
+/// Adds the group `endless`, whose build connects to the listener and waits until it is stopped.
+fn add_endless_group(project: &TestProject) -> TcpListener {
+    add_group(project, "endless");
+
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     listener.set_nonblocking(true).unwrap();
     let script = format!(
@@ -56,13 +51,46 @@ fn an_early_build_does_not_hold_up_another_exercise() {
         listener.local_addr().unwrap()
     );
     write(&project.course_dir().join("kit/endless/build.rs"), &script);
-    assert!(project.init(&[]).status.success());
+    listener
+}
 
-    let watch = Terminal::run(&project.workspace(), project.command(&["watch"]));
+fn wait_for_build(listener: &TcpListener) -> TcpStream {
     let accepted = OnceCell::new();
     eventually("the early build", || {
         listener.accept().is_ok_and(|it| accepted.set(it.0).is_ok())
     });
+    accepted.into_inner().unwrap()
+}
+
+#[test]
+fn the_next_early_build_starts_without_another_verdict() {
+    let project = TestProject::course(&[
+        Exercise::answer("first"),
+        Exercise::answer("second").with_toml("group = 'quick'\n"),
+        Exercise::answer("third").with_toml("group = 'endless'\n"),
+    ]);
+    add_group(&project, "quick");
+    let listener = add_endless_group(&project);
+    assert!(project.init(&[]).status.success());
+
+    let watch = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    let _build = wait_for_build(&listener);
+    assert_has(&watch.wait_for_text("Not started"), "first.rs");
+}
+
+#[test]
+fn an_early_build_does_not_hold_up_another_exercise() {
+    let project = TestProject::course(&[
+        Exercise::answer("first"),
+        Exercise::answer("second").with_toml("group = 'endless'\n"),
+        Exercise::answer("third").with_toml("group = 'quick'\n"),
+    ]);
+    let listener = add_endless_group(&project);
+    add_group(&project, "quick");
+    assert!(project.init(&[]).status.success());
+
+    let watch = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    let mut build = wait_for_build(&listener);
     let other = Terminal::run(&project.workspace(), project.command(&["watch", "second"]));
     other.wait_for_text("Waiting for another backlings process");
     drop(other);
@@ -76,7 +104,6 @@ fn an_early_build_does_not_hold_up_another_exercise() {
     project.solve("third");
     watch.wait_for_text("Passed");
 
-    let mut build = accepted.into_inner().unwrap();
     build.set_nonblocking(false).unwrap();
     build.set_read_timeout(Some(DEADLINE)).ok();
     assert_eq!(

@@ -95,6 +95,11 @@ impl FirstBuilds {
             .is_none_or(|it| it.thread.is_finished())
     }
 
+    pub(crate) fn is_building(&self) -> bool {
+        let builds = lock(&self.builds);
+        builds.values().any(|build| !build.thread.is_finished())
+    }
+
     /// Stops the early builds other than `build`. They resume when they are next asked for.
     pub(crate) fn make_way_for(&self, build: &impl Dependencies) {
         for (dir, other) in lock(&self.builds).iter_mut() {

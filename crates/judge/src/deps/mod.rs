@@ -120,6 +120,10 @@ impl Groups {
             .is_ok_and(|build| self.builds.prepare(&build) && build.is_built())
     }
 
+    pub(super) fn is_building(&self) -> bool {
+        self.builds.is_building()
+    }
+
     /// Returns a group's artifacts if they are already built.
     pub(super) fn known(
         &self,

@@ -73,6 +73,11 @@ impl Judge {
         }
     }
 
+    /// Whether any dependencies are being built in the background.
+    pub fn is_building(&self) -> bool {
+        self.groups.is_building() || self.first_builds.is_building()
+    }
+
     fn prepare_group(&self, course: &Course, exercise: &Exercise) -> bool {
         if self.has_prebuilt_tests(course, exercise) {
             return true;

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::iter;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use backlings_base::supervise::{Cancel, cores, run_parallel};
 use backlings_base::sync::lock;
@@ -20,6 +21,9 @@ use backlings_workspace::{WorkingCopy, feedback, reading};
 use super::background::{BackgroundTask, Shared};
 use super::message::Message;
 use crate::session::{Checked, Event, Judged};
+
+/// How often an idle thread looks whether a background build has ended.
+const BUILD_POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// A job for the thread.
 pub(crate) enum Job {
@@ -103,6 +107,14 @@ impl Queue {
         lock(&self.state)
     }
 
+    /// Waits up to `timeout` for a job or for the queue to close, and returns whether neither happened.
+    fn stays_idle(&self, timeout: Duration) -> bool {
+        let is_idle = |state: &mut QueueState| state.jobs.is_empty() && !state.closed;
+        let waited = self.ready.wait_timeout_while(self.lock(), timeout, is_idle);
+        let (_state, result) = waited.unwrap_or_else(PoisonError::into_inner);
+        result.timed_out()
+    }
+
     /// Waits for the next job. Returns `None` once the queue is closed.
     fn next(&self) -> Option<(Job, Cancel)> {
         let mut state = self.lock();
@@ -140,6 +152,7 @@ impl WorkerThread {
     fn run(mut self) {
         // The servers of the exercise that the learner is working on. No others are kept running.
         let mut servers = Vec::new();
+        let mut current_item = None;
         while let Some((job, cancel)) = self.queue.next() {
             self.shared.judge = self.shared.judge.for_run(&cancel);
             match job {
@@ -155,7 +168,7 @@ impl WorkerThread {
                     let judged = self.judge(id, item, sources, plan, &cancel);
                     self.shared.send(Message::Judged(id, judged));
 
-                    self.prepare(item);
+                    current_item = Some(item);
                     disk_use::evict_old_builds(self.shared.judge.cache(), &cancel);
                 }
                 Job::Check { id, items } => {
@@ -171,6 +184,10 @@ impl WorkerThread {
                 }
                 Job::Advise(item, judged) => self.advise(item, &judged.sources, &cancel),
                 Job::RunMain(item, judged) => self.run_main(item, &judged.sources, &cancel),
+            }
+
+            if let Some(item) = current_item {
+                self.build_ahead(item);
             }
         }
     }
@@ -216,14 +233,27 @@ impl WorkerThread {
         Some(explained(copy, verdict, sources))
     }
 
-    /// Builds the dependencies of upcoming exercises while the learner works on this one.
-    fn prepare(&self, item: usize) {
+    /// Builds the dependencies of upcoming exercises while the learner works on this one. Returns once
+    /// they are built, a build has failed or there is another job.
+    fn build_ahead(&self, item: usize) {
+        let judge = &self.shared.judge;
         let course = self.shared.list.course();
+
         for exercise in self.upcoming(item) {
-            // Build one group at a time, so that the learner's own runs keep a core.
-            let is_already_built = self.shared.judge.prepare(course, exercise);
-            if !is_already_built {
-                break;
+            if judge.prepare(course, exercise) {
+                continue;
+            }
+
+            // Build for one exercise at a time, so that the learner's own runs keep a core.
+            while judge.is_building() {
+                if !self.queue.stays_idle(BUILD_POLL_INTERVAL) {
+                    return;
+                }
+            }
+
+            let is_built = judge.prepare(course, exercise);
+            if !is_built {
+                return;
             }
         }
     }
