@@ -18,7 +18,8 @@ impl Course {
         let statement = self.problem_markdown(exercise).ok()?;
         let rules = excerpt(&statement, &[number])?.rules;
         let (_, rule) = rules.split_once(&format!("{number}. "))?;
-        Some(text::one_line(rule))
+        let prose = rule.split("\n\n```").next()?;
+        Some(text::one_line(prose))
     }
 }
 
@@ -228,13 +229,14 @@ struct Excerpt<'s> {
 }
 
 /// Copies the rules with these numbers, along with any paragraph such as "The server:" that
-/// introduces them.
+/// introduces them, and any code block that directly follows one.
 fn excerpt<'s>(statement: &'s str, rule_numbers: &[u32]) -> Option<Excerpt<'s>> {
     let mut text = String::new();
     let mut rules_start = statement.len();
     let mut block_end = 0;
     let mut current_rule = 0;
     let mut lead_in: Option<Range<usize>> = None;
+    let mut follows_copied_rule = false;
 
     for (event, range) in Parser::new(statement).into_offset_iter() {
         let is_nested = range.start < block_end;
@@ -243,6 +245,7 @@ fn excerpt<'s>(statement: &'s str, rule_numbers: &[u32]) -> Option<Excerpt<'s>> 
         }
 
         let source = statement[range.clone()].trim_end();
+        let continues_rule = std::mem::take(&mut follows_copied_rule);
         match event {
             // Other lists, such as an example's steps, don't continue the numbering.
             Event::Start(Tag::List(Some(first))) if first == u64::from(current_rule) + 1 => {
@@ -263,8 +266,10 @@ fn excerpt<'s>(statement: &'s str, rule_numbers: &[u32]) -> Option<Excerpt<'s>> 
                     }
                     text += &format!("{source}\n");
                     lead_in = None;
+                    follows_copied_rule = true;
                 }
             }
+            Event::Start(Tag::CodeBlock(_)) if continues_rule => text += &format!("\n{source}\n"),
             Event::Start(Tag::Paragraph) if source.ends_with(':') => lead_in = Some(range.clone()),
             _ => lead_in = None,
         }
@@ -304,6 +309,17 @@ mod tests {
         assert_eq!(section(&statement, "Example"), Some(example));
         assert_eq!(section(&statement, "A call"), Some(call));
         assert_eq!(section(&statement, "Missing"), None);
+    }
+
+    #[test]
+    fn a_code_block_belongs_to_the_rule_that_it_directly_follows() {
+        let statement =
+            "1. a\n2. Set these:\n\n```\nx: 1\n```\n\n3. c\n\nExample:\n\n```\ny\n```\n";
+        let rules = |number| excerpt(statement, &[number]).unwrap().rules;
+
+        assert_eq!(rules(1).trim(), "1. a");
+        assert_eq!(rules(2).trim(), "2. Set these:\n\n```\nx: 1\n```");
+        assert_eq!(rules(3).trim(), "3. c");
     }
 
     #[test]
