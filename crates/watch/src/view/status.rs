@@ -45,7 +45,9 @@ fn describe_step(item: &Item, step: Option<&JudgeStep>) -> String {
             let message = format!("Building {what} (first time only)");
             match total {
                 0 => message,
-                total => format!("{message}: {done} of {total} {name}"),
+                total => format!("{message}: {done} of {total} {name}")
+                    .trim_end()
+                    .into(),
             }
         }
         Some(JudgeStep::PreviousRevision) => {
