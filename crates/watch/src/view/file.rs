@@ -8,14 +8,17 @@ use crate::session::Session;
 
 /// Returns the path of the file to edit, relative to the workspace.
 fn file(session: &Session) -> String {
-    let first_file = session.current.details.first_file.clone();
-    session
-        .file_of_part()
-        .or(first_file.filter(|_| session.is_not_started()))
-        .unwrap_or_else(|| session.item().path.clone())
+    if let Some(file) = session.file_of_part() {
+        return file;
+    }
+
+    match &session.current.details.first_file {
+        Some(first_file) if session.is_not_started() => first_file.clone(),
+        _ => session.item().path.clone(),
+    }
 }
 
-/// Renders the file's whole path for the footer. A long one continues on a second row.
+/// Renders the file's whole path. A long one continues on a second row.
 pub(super) fn lines(session: &Session) -> Vec<String> {
     let width = session.size.width;
     let file = file(session);
@@ -67,16 +70,4 @@ pub(super) fn link_beside(session: &Session, fact: &str) -> String {
     let width = session.size.width;
     let room = width.saturating_sub(text::width(fact) + 2);
     justify(&link(session, room), fact, width, &session.style)
-}
-
-/// Like [`link_beside`], but leaves out the fact if only the whole path fits. A terminal without
-/// hyperlinks can still recognize a whole path.
-pub(super) fn link_before(session: &Session, fact: &str) -> String {
-    let width = session.size.width;
-    let whole = link(session, usize::MAX);
-    if text::width(&whole) <= width {
-        justify(&whole, fact, width, &session.style)
-    } else {
-        link_beside(session, fact)
-    }
 }

@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use backlings_ui::verdict;
+use backlings_ui::{markdown, verdict};
 
 use super::pass::PASS_ROWS;
-use super::{file, hints, notice, pager_text};
+use super::{file, header, hints, notice, pager_text};
 use crate::session::{Layout, Notice, Pager, Session, Source, Work};
 
 /// The heights of the header and the footer, from the full size down. Each pair comes with the
@@ -30,6 +30,10 @@ impl Layout for ScreenLayout {
         let title = hint.first()?;
         let top = pager.lines.iter().position(|line| line == title)?;
         Some(top..top + hint.len())
+    }
+
+    fn heading_row(&self, session: &Session, chapter: &str, heading: &str) -> Option<usize> {
+        markdown::heading_row(chapter, heading, session.size.width, &session.style)
     }
 
     fn hint_fits(&self, session: &Session) -> bool {
@@ -59,13 +63,13 @@ pub(super) fn margins(session: &Session, body: usize) -> (usize, usize) {
     let path_rows = file::lines(session).len();
     let mut margins = (0, usize::from(height >= 3));
     for ((above, below), _) in MARGINS.into_iter().filter(|(_, min)| height >= *min) {
-        // A footer of one row has no path.
-        let below = if below > 1 {
-            below + path_rows - 1
-        } else {
-            below
+        // The header has the path if the footer is only the key bar.
+        margins = match below {
+            1 => (header::file_rows(session), below),
+            _ => (above, below + path_rows - 1),
         };
-        margins = (above, below);
+
+        let (above, below) = margins;
         if above + body + below <= height {
             break;
         }

@@ -19,8 +19,7 @@ pub(super) fn opening(session: &Session, offers: Vec<String>, rows: usize) -> Ve
         lines.extend(notice::full_width(session, &Notice::info(remark)));
     }
 
-    lines.extend(statement(session, rows.saturating_sub(lines.len())));
-    lines
+    with_statement(session, lines, rows)
 }
 
 /// Renders one row, which also has the status of a run, so that the statement doesn't move.
@@ -70,9 +69,10 @@ fn remarks(session: &Session) -> Vec<String> {
     remarks
 }
 
-/// Renders as much of the current task as fits, and the keys for reading more.
-pub(super) fn statement(session: &Session, rows: usize) -> Vec<String> {
-    let has_key_row = rows > 0 && !key_row::is_taken(session) && !offers_code(session);
+/// Fills the `rows` below the lines `above` with the current task, and the keys for reading more.
+pub(super) fn with_statement(session: &Session, above: Vec<String>, rows: usize) -> Vec<String> {
+    let rows = rows.saturating_sub(above.len());
+    let has_key_row = rows > 0 && !key_row::is_taken(session) && !key_row::is_among(&above);
     let room = rows - usize::from(has_key_row);
 
     let text = task_text(session, room);
@@ -88,14 +88,7 @@ pub(super) fn statement(session: &Session, rows: usize) -> Vec<String> {
     if lines.len() < rows {
         lines.insert(0, String::new());
     }
-    lines
-}
-
-/// Whether the screen already explains the key that gets the stage's code, which has to come first.
-fn offers_code(session: &Session) -> bool {
-    let offers = &session.current.details.code_offers;
-    let offers_patch = offers.patch.as_ref().is_some_and(|patch| patch.applies);
-    offers.start.is_some() || (offers_patch && session.is_not_started())
+    [above, lines].concat()
 }
 
 /// Returns the Markdown of the current part, or of the whole exercise if that has no text of its own.
@@ -126,27 +119,27 @@ fn offers(session: &Session, rest: Option<String>) -> Vec<String> {
     let rest = rest.or_else(|| has_later_parts.then(|| "all rules".into()));
     let mut offers = Vec::from_iter(rest.map(|rest| format!("i for {rest}")));
 
-    let Some((key, Chapter { title, minutes }, order)) = next_chapter(session) else {
-        return offers;
-    };
-    let wordings = [
-        format!("{key} to read \"{title}\" ({minutes} min){order}"),
-        format!("{key} to read the chapter ({minutes} min){order}"),
-        format!("{key} for the chapter"),
-    ];
-    for wording in wordings {
-        offers.push(wording);
-        if key_row::fits(session, &offers) {
-            break;
-        }
-        offers.pop();
-    }
+    offer_reading(session, &mut offers);
     offers
 }
 
-/// Returns a chapter that the roadmap puts before the exercise, or else the exercise's own if that is
-/// new. It comes with its key, and with " first" if the exercise builds on an earlier chapter.
-fn next_chapter(session: &Session) -> Option<(&'static str, &Chapter, &'static str)> {
+/// Adds what the learner should read next to the offers of the key row.
+pub(super) fn offer_reading(session: &Session, offers: &mut Vec<String>) {
+    if let Some((key, purposes)) = reading(session) {
+        let wordings = purposes.iter().map(|purpose| format!("{key} {purpose}"));
+        key_row::add_offer(session, offers, wordings.collect());
+    }
+}
+
+/// Returns the key that opens what the learner should read next, if there is anything.
+pub(super) fn reading_key(session: &Session) -> Option<&'static str> {
+    reading(session).map(|(key, _)| key)
+}
+
+/// Returns the key for the next reading, and what to say after the key, from the longest wording down.
+/// A chapter that the roadmap puts before the exercise comes first, then the current part's section,
+/// and then the exercise's own chapter if that is new.
+fn reading(session: &Session) -> Option<(&'static str, Vec<String>)> {
     let details = &session.current.details;
     if session.is_not_started()
         && let Some((_, chapter)) = details.reading.first()
@@ -156,10 +149,23 @@ fn next_chapter(session: &Session) -> Option<(&'static str, &Chapter, &'static s
         } else {
             ""
         };
-        return Some(("Enter", chapter, order));
+        return Some(("Enter", chapter_wordings(chapter, order)));
     }
 
     let chapter = session.item().chapter.as_ref()?;
+    if let Some(heading) = session.chapter_section() {
+        let whole = format!("to read \"{}\"", heading.replace('`', ""));
+        return Some(("t", vec![whole, "for the chapter".into()]));
+    }
+
     let is_new = session.is_new_chapter(session.current.item);
-    is_new.then_some(("t", chapter, ""))
+    is_new.then(|| ("t", chapter_wordings(chapter, "")))
+}
+
+fn chapter_wordings(Chapter { title, minutes }: &Chapter, order: &str) -> Vec<String> {
+    vec![
+        format!("to read \"{title}\" ({minutes} min){order}"),
+        format!("to read the chapter ({minutes} min){order}"),
+        "for the chapter".into(),
+    ]
 }

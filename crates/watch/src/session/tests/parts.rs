@@ -10,7 +10,7 @@ fn halfway() -> (TestSession, Verdict) {
     let mut verdict = verdict(VerdictKind::TestsFailed, "v");
     verdict.expected = vec![verdict.failures[0].test.clone()];
     let parts = r#"[{"title": "Puts", "minutes": 10, "tests": ["what_*"]},
-                    {"title": "Deletes", "minutes": 20, "tests": ["deleted_*"]}]"#;
+                    {"title": "Deletes", "minutes": 20, "chapter_section": "Tombstones", "tests": ["deleted_*"]}]"#;
     verdict.parts = serde_json::from_str(parts).unwrap();
     let steps = verdict.parts.iter().zip(1..).map(|(part, number)| Step {
         exercise: "a".into(),
@@ -47,7 +47,7 @@ fn a_part_gets_one_pass_screen_even_without_a_save() {
         "Deletes, 20 min",
         "2. Reuse it.",
         "step 2/2",
-        "1/2 done",
+        "1/2 steps done",
     ] {
         assert!(screen.contains(words), "{words}:\n{screen}");
     }
@@ -56,6 +56,33 @@ fn a_part_gets_one_pass_screen_even_without_a_save() {
     play.keys("r");
     play.judgement(Some(verdict), None);
     assert!(!play.session.is_part_pass_shown());
+}
+
+/// Opens the chapter, and returns its first row on the screen.
+fn first_row_of_chapter(play: &mut TestSession) -> String {
+    let filler = format!("{}\n\n", "Tombstones take room. ".repeat(9)).repeat(12);
+    let text = format!("# Hash tables\n\n{filler}### Tombstones\n\n{filler}");
+
+    assert_eq!(play.keys("t"), ["LoadChapter(0)"]);
+    play.event(Event::Show(Source::Chapter(text), "Chapter".into()));
+    play.event(Event::OwnChapterShown);
+    play.screen().lines().nth(1).unwrap().into()
+}
+
+#[test]
+fn the_chapter_opens_at_the_section_of_the_current_part() {
+    let (mut play, verdict) = halfway();
+    play.session.items[0].chapter = Some(chapter());
+    assert_eq!(first_row_of_chapter(&mut play), "Hash tables");
+    play.keys("q");
+
+    play.judgement(Some(verdict), None);
+    let screen = play.screen();
+    assert!(screen.contains("t to read \"Tombstones\""), "{screen}");
+    assert_eq!(first_row_of_chapter(&mut play), "Tombstones");
+
+    play.keys("g");
+    assert!(play.screen().contains("Hash tables"), "{}", play.screen());
 }
 
 #[test]
@@ -83,7 +110,7 @@ fn untouched_code_passes_no_part() {
     let (mut play, verdict) = halfway();
     play.event(Event::Untouched);
     play.judgement(Some(verdict), None);
-    assert!(play.screen().contains("0/2 done"));
+    assert!(play.screen().contains("0/2 steps done"));
 }
 
 /// Reports that the first part has passed, while the second one's tests are still running.
@@ -176,14 +203,7 @@ fn after_a_parts_pass_a_hint_may_fill_a_small_screen() {
     assert!(play.screen().contains("close()"), "{}", play.screen());
 }
 
-#[test]
-fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
-    let (mut play, mut verdict) = halfway();
-    let hint = |text: &str, part| Hint {
-        parts: vec![part],
-        ..text.into()
-    };
-    play.session.items[0].hints = vec![hint("Use a map.", 1), hint("Keep a list.", 2)];
+fn pass_and_break_first_part(play: &mut TestSession, mut verdict: Verdict) {
     play.judgement(Some(verdict.clone()), None);
 
     verdict.parts_passed_before = 1;
@@ -192,6 +212,18 @@ fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
     verdict.passed.clear();
     play.event(Event::Saved);
     play.judgement(Some(verdict), None);
+}
+
+#[test]
+fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
+    let (mut play, verdict) = halfway();
+    let hint = |text: &str, part| Hint {
+        parts: vec![part],
+        ..text.into()
+    };
+    play.session.items[0].hints = vec![hint("Use a map.", 1), hint("Keep a list.", 2)];
+
+    pass_and_break_first_part(&mut play, verdict);
     for words in ["Part 1 passed before", "part 2/2", "3 were removed"] {
         assert!(play.screen().contains(words), "{}", play.screen());
     }
@@ -209,16 +241,10 @@ fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
 
 #[test]
 fn a_part_whose_pass_is_undone_elsewhere_has_not_passed_before() {
-    let (mut play, mut verdict) = halfway();
+    let (mut play, verdict) = halfway();
     let sequence_at_start = play.session.sequence.clone();
-    play.judgement(Some(verdict.clone()), None);
 
-    verdict.parts_passed_before = 1;
-    verdict.failures[0].test = "what_is_put_is_got".into();
-    verdict.expected = vec!["what_is_put_is_got".into()];
-    verdict.passed.clear();
-    play.event(Event::Saved);
-    play.judgement(Some(verdict), None);
+    pass_and_break_first_part(&mut play, verdict);
     play.event(Event::Sequence(Box::new(sequence_at_start)));
 
     assert!(play.screen().contains("Part 1 of 2"), "{}", play.screen());
