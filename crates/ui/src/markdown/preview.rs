@@ -12,6 +12,9 @@ const SHORT_STORY_ROWS: usize = 2;
 /// In fewer rows than these, an example is whole or absent, because its beginning would say too little.
 const MIN_ROWS_TO_CUT_EXAMPLE: usize = 10;
 
+/// A paragraph that leads into a list with this many words says nothing by itself.
+const MAX_LABEL_WORDS: usize = 3;
+
 /// How the sentence that states a task begins.
 const TASK_OPENINGS: [&str; 12] = [
     "Add ",
@@ -56,6 +59,15 @@ struct Block<'a> {
     /// An item's number, which Markdown counts regardless of the digits in the source.
     number: Option<u64>,
     role: Role,
+}
+
+impl Block<'_> {
+    /// Returns whether it only names what follows, as a label such as "Requirements:" does too.
+    fn is_heading(&self) -> bool {
+        let text = self.source.trim();
+        let is_label = text.ends_with(':') && text.split(' ').count() <= MAX_LABEL_WORDS;
+        self.kind == Kind::Heading || is_label
+    }
 }
 
 /// The part of a text that fits.
@@ -151,7 +163,7 @@ impl<'a> Page<'a> {
         let passages = blocks
             .iter()
             .map(|block| (block.role, render(block, columns, style)));
-        let headings = (0..blocks.len()).filter(|&index| blocks[index].kind == Kind::Heading);
+        let headings = (0..blocks.len()).filter(|&index| blocks[index].is_heading());
 
         Self {
             passages: passages.collect(),
@@ -510,6 +522,15 @@ mod tests {
                 "{screen}"
             );
         }
+    }
+
+    #[test]
+    fn a_label_is_never_shown_alone() {
+        let text = "Write `run`.\n\nRequirements:\n\n- It starts, and then it stops again.";
+        assert_eq!(
+            beginning(text, 20, 2, &Style::plain()).lines,
+            ["Write `run`."]
+        );
     }
 
     #[test]
