@@ -90,20 +90,26 @@ impl<'a> AddressSpace<'a> {
     }
 }
 
+/// The levels run from this one down to 0, whose entries point to data frames.
+const ROOT_LEVEL: u32 = 3;
+
 impl AddressSpace<'_> {
     pub fn map(&mut self, page: u64, writable: bool) -> bool {
         if self.walk(page).is_some() {
             return false;
         }
+
         let access = if writable {
             Access::Writable
         } else {
             Access::ReadOnly
         };
+
+        // Walk down from the root, creating the missing tables and finally the data frame.
         let mut table = self.root;
-        for level in (0..4).rev() {
-            let at = index(page, level);
-            let entry = self.pool.get(table, at).unwrap_or_else(|| {
+        for level in (0..=ROOT_LEVEL).rev() {
+            let slot = index(page, level);
+            let entry = self.pool.get(table, slot).unwrap_or_else(|| {
                 let frame = if level == 0 {
                     self.pool.new_data()
                 } else {
@@ -111,7 +117,7 @@ impl AddressSpace<'_> {
                 };
                 Entry { frame, access }
             });
-            self.pool.set(table, at, Some(entry));
+            self.pool.set(table, slot, Some(entry));
             table = entry.frame;
         }
         true
@@ -121,61 +127,76 @@ impl AddressSpace<'_> {
         let Some(entry) = self.walk(page) else {
             return false;
         };
+
+        // A cached entry would let the CPU keep using the frame after it is released.
         self.tlb.remove(&page);
-        let mut below = entry.frame;
-        for level in 0..4 {
+
+        // Release the data frame, and then each table that this leaves empty. The root is never
+        // released, because no entry points to it.
+        let mut unused_frame = entry.frame;
+        for level in 0..=ROOT_LEVEL {
             let table = self.table(page, level).expect("the page was mapped");
             self.pool.set(table, index(page, level), None);
-            self.pool.release(below);
+            self.pool.release(unused_frame);
             if !self.pool.entries(table).is_empty() {
                 break;
             }
-            below = table;
+            unused_frame = table;
         }
         true
     }
 
     pub fn fork(&mut self) -> Self {
+        // Writable pages are about to become copy-on-write. A stale TLB entry would let the parent
+        // write to a shared frame without a page fault.
         self.tlb.clear();
         Self {
             pool: self.pool,
-            root: fork_table(self.pool, self.root, 3),
+            root: fork_table(self.pool, self.root, ROOT_LEVEL),
             tlb: HashMap::new(),
         }
     }
 
     /// Handles a write to a page whose `CopyOnWrite` entry points to `frame`.
     fn copy_on_write(&mut self, page: u64, mut frame: Frame) {
+        // The last owner can take over the frame without copying it.
         if self.pool.owners(frame) > 1 {
             let shared = frame;
             frame = self.pool.copy_data(shared);
             self.pool.release(shared);
         }
+
         let table = self.table(page, 0).expect("the page is mapped");
         let access = Access::Writable;
         self.pool
             .set(table, index(page, 0), Some(Entry { frame, access }));
+
+        // The TLB still holds the copy-on-write entry.
         self.tlb.remove(&page);
     }
 }
 
+/// Copies a table and the tables below it, and shares their data frames.
 fn fork_table(pool: &Pool, table: Frame, level: u32) -> Frame {
     let copy = pool.new_table();
-    for (at, mut entry) in pool.entries(table) {
+    for (slot, mut entry) in pool.entries(table) {
         if level > 0 {
             entry.frame = fork_table(pool, entry.frame, level - 1);
         } else {
             pool.share(entry.frame);
+            // Write-protect the parent's entry too, or the child would see the parent's writes. A
+            // read-only page must not become copy-on-write, which would allow writes.
             if entry.access == Access::Writable {
                 entry.access = Access::CopyOnWrite;
-                pool.set(table, at, Some(entry));
+                pool.set(table, slot, Some(entry));
             }
         }
-        pool.set(copy, at, Some(entry));
+        pool.set(copy, slot, Some(entry));
     }
     copy
 }
 
+/// Releases a table and everything below it. A shared frame survives for its other owners.
 fn release_table(pool: &Pool, table: Frame, level: u32) {
     for (_, entry) in pool.entries(table) {
         match level {
@@ -192,7 +213,7 @@ impl Drop for AddressSpace<'_> {
         if std::thread::panicking() {
             return;
         }
-        release_table(self.pool, self.root, 3);
+        release_table(self.pool, self.root, ROOT_LEVEL);
     }
 }
 

@@ -32,9 +32,10 @@ impl Policy for Srtf {
     }
 
     fn tick(&mut self) -> Option<TaskId> {
-        let (left, id) = self.queue.pop_first()?;
-        if left > 1 {
-            self.queue.insert((left - 1, id));
+        // Choosing again on every tick lets a shorter task preempt the running one.
+        let (remaining, id) = self.queue.pop_first()?;
+        if remaining > 1 {
+            self.queue.insert((remaining - 1, id));
         }
         Some(id)
     }
@@ -64,15 +65,20 @@ impl Policy for RoundRobin {
     }
 
     fn tick(&mut self) -> Option<TaskId> {
+        // Preempt at the start of the next tick rather than at the end of the last one, so the task
+        // goes behind any that woke in between.
         if self.used == self.quantum {
             self.queue.rotate_left(1);
             self.used = 0;
         }
+
         let task = self.queue.front_mut()?;
         let id = task.id;
         task.burst -= 1;
         self.used += 1;
+
         if task.burst == 0 {
+            // The next task starts with a full quantum.
             self.queue.pop_front();
             self.used = 0;
         }
@@ -91,20 +97,25 @@ pub struct FairShare {
 
 impl Policy for FairShare {
     fn wake(&mut self, task: Task) {
-        let old = self.sleeping.remove(&task.id);
-        let vruntime = old.unwrap_or(0).max(self.floor);
+        // Without the floor, a new or long-sleeping task would monopolize the CPU until its
+        // vruntime caught up with the others.
+        let saved_vruntime = self.sleeping.remove(&task.id);
+        let vruntime = saved_vruntime.unwrap_or(0).max(self.floor);
         self.queue.insert((vruntime, task.id), task);
     }
 
     fn tick(&mut self) -> Option<TaskId> {
         let ((vruntime, id), mut task) = self.queue.pop_first()?;
         self.floor = vruntime;
-        let charged = vruntime + SCALE / task.weight;
+
+        // A higher weight makes the vruntime grow more slowly, so the task runs more often.
+        let new_vruntime = vruntime + SCALE / task.weight;
         task.burst -= 1;
+
         if task.burst == 0 {
-            self.sleeping.insert(id, charged);
+            self.sleeping.insert(id, new_vruntime);
         } else {
-            self.queue.insert((charged, id), task);
+            self.queue.insert((new_vruntime, id), task);
         }
         Some(id)
     }

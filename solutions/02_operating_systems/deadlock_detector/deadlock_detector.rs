@@ -24,14 +24,19 @@ impl WaitGraph {
     /// Records that `thread` is waiting for `lock`, which is held.
     pub fn block(&mut self, thread: ThreadId, lock: LockId) -> Option<Vec<ThreadId>> {
         self.waits_for.insert(thread, lock);
+
+        // A thread waits for at most one lock, and a lock has at most one holder, so there is only
+        // one path to follow. It ends without a cycle at a running thread or a free lock.
         let mut path = vec![thread];
         loop {
-            let lock = self.waits_for.get(path.last()?)?;
-            let next = *self.holder.get(lock)?;
-            if let Some(start) = path.iter().position(|&seen| seen == next) {
-                return Some(path.split_off(start));
+            let waiter = path.last()?;
+            let wanted = self.waits_for.get(waiter)?;
+            let holder = *self.holder.get(wanted)?;
+            if let Some(cycle_start) = path.iter().position(|&seen| seen == holder) {
+                // The earlier threads are stuck behind the cycle but aren't part of it.
+                return Some(path.split_off(cycle_start));
             }
-            path.push(next);
+            path.push(holder);
         }
     }
 }
@@ -51,15 +56,23 @@ pub struct LockOrder {
 impl LockOrder {
     pub fn acquire(&mut self, thread: ThreadId, lock: LockId) -> Result<(), Inversion> {
         let held = self.held.entry(thread).or_default();
-        let (mut stack, mut seen) = (vec![lock], HashSet::new());
+
+        // The order is transitive, so search every lock that comes after this one (DFS). The search
+        // starts at `lock` itself, which also catches acquiring it twice.
+        let mut stack = vec![lock];
+        let mut seen = HashSet::new();
         while let Some(next) = stack.pop() {
             if held.contains(&next) {
                 return Err(Inversion);
             }
-            if seen.insert(next) {
-                stack.extend(self.later.get(&next).into_iter().flatten());
+            if seen.insert(next)
+                && let Some(later) = self.later.get(&next)
+            {
+                stack.extend(later);
             }
         }
+
+        // Record the new edges only now, so that a failed call changes nothing.
         for &earlier in held.iter() {
             self.later.entry(earlier).or_default().insert(lock);
         }
@@ -69,10 +82,10 @@ impl LockOrder {
 
     /// Releases a lock that `thread` holds.
     pub fn release(&mut self, thread: ThreadId, lock: LockId) {
-        self.held
-            .entry(thread)
-            .or_default()
-            .retain(|&held| held != lock);
+        // Keep the edges in `later`, because an inversion is a bug even if the two orders never
+        // overlap in time.
+        let held = self.held.entry(thread).or_default();
+        held.retain(|&other| other != lock);
     }
 }
 
@@ -94,7 +107,8 @@ pub struct Banker {
     pub need: Vec<Vec<u32>>,
 }
 
-fn fits(amounts: &[u32], limits: &[u32]) -> bool {
+/// Returns whether every amount is within its limit.
+fn is_within(amounts: &[u32], limits: &[u32]) -> bool {
     amounts
         .iter()
         .zip(limits)
@@ -106,8 +120,11 @@ impl Banker {
         let mut free = self.available.clone();
         let mut order = Vec::new();
         while order.len() < self.need.len() {
-            let next =
-                (0..self.need.len()).find(|p| !order.contains(p) && fits(&self.need[*p], &free))?;
+            // A greedy choice is safe, because a process that finishes only ever adds to `free`.
+            let can_finish = |process: usize| is_within(&self.need[process], &free);
+            let mut unfinished = (0..self.need.len()).filter(|process| !order.contains(process));
+            let next = unfinished.find(|&process| can_finish(process))?;
+
             for (free, held) in free.iter_mut().zip(&self.allocation[next]) {
                 *free += held;
             }
@@ -117,12 +134,14 @@ impl Banker {
     }
 
     pub fn request(&mut self, process: usize, amounts: &[u32]) -> Decision {
-        if !fits(amounts, &self.need[process]) {
+        if !is_within(amounts, &self.need[process]) {
             return Decision::ExceedsClaim;
         }
-        if !fits(amounts, &self.available) {
+        if !is_within(amounts, &self.available) {
             return Decision::Wait;
         }
+
+        // Try the request on a copy, so that an unsafe one leaves the state unchanged.
         let mut trial = self.clone();
         for (resource, amount) in amounts.iter().enumerate() {
             trial.available[resource] -= amount;
@@ -132,6 +151,7 @@ impl Banker {
         if trial.safe_order().is_none() {
             return Decision::Unsafe;
         }
+
         *self = trial;
         Decision::Granted
     }

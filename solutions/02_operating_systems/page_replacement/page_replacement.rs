@@ -40,18 +40,22 @@ impl<P: Page> Replacer<P> for Fifo<P> {
 
     fn touch(&mut self, page: P, write: bool) -> Touch<P> {
         if let Some(dirty) = self.dirty.get_mut(&page) {
+            // A hit doesn't move the page in the queue, and a read never clears the dirty bit.
             *dirty |= write;
             return Touch::Hit;
         }
+
         let mut evicted = None;
         if self.queue.len() == self.frames
-            && let Some(page) = self.queue.pop_front()
+            && let Some(victim) = self.queue.pop_front()
+            && let Some(dirty) = self.dirty.remove(&victim)
         {
-            evicted = self
-                .dirty
-                .remove(&page)
-                .map(|dirty| Evicted { page, dirty });
+            evicted = Some(Evicted {
+                page: victim,
+                dirty,
+            });
         }
+
         self.queue.push_back(page);
         self.dirty.insert(page, write);
         Touch::Fault(evicted)
@@ -81,23 +85,29 @@ impl<P: Page> Replacer<P> for Lru<P> {
     }
 
     fn touch(&mut self, page: P, write: bool) -> Touch<P> {
+        // The access count serves as a timestamp, so the first entry of `by_last_use` is always the
+        // least recently used page.
         self.accesses += 1;
         self.by_last_use.insert(self.accesses, page);
+
         if let Some(entry) = self.resident.get_mut(&page) {
             self.by_last_use.remove(&entry.last_use);
             entry.last_use = self.accesses;
             entry.dirty |= write;
             return Touch::Hit;
         }
+
         let mut evicted = None;
         if self.resident.len() == self.frames
-            && let Some((_, page)) = self.by_last_use.pop_first()
+            && let Some((_, victim)) = self.by_last_use.pop_first()
+            && let Some(entry) = self.resident.remove(&victim)
         {
-            evicted = self.resident.remove(&page).map(|entry| Evicted {
-                page,
+            evicted = Some(Evicted {
+                page: victim,
                 dirty: entry.dirty,
             });
         }
+
         self.resident.insert(
             page,
             LruEntry {
@@ -138,38 +148,48 @@ impl<P: Page> Replacer<P> for Clock<P> {
             self.circle[i].dirty |= write;
             return Touch::Hit;
         }
+
         let loaded = Frame {
             page,
             referenced: true,
             dirty: write,
         };
+
         if self.circle.len() < self.frames {
             self.index.insert(page, self.circle.len());
             self.circle.push(loaded);
             return Touch::Fault(None);
         }
-        while std::mem::take(&mut self.circle[self.hand].referenced) {
+
+        // A referenced page gets a second chance. The hand clears bits as it goes, so it stops
+        // after at most one full turn.
+        while self.circle[self.hand].referenced {
+            self.circle[self.hand].referenced = false;
             self.hand = (self.hand + 1) % self.frames;
         }
-        let old = std::mem::replace(&mut self.circle[self.hand], loaded);
-        self.index.remove(&old.page);
+
+        let victim = std::mem::replace(&mut self.circle[self.hand], loaded);
+        self.index.remove(&victim.page);
         self.index.insert(page, self.hand);
         self.hand = (self.hand + 1) % self.frames;
         Touch::Fault(Some(Evicted {
-            page: old.page,
-            dirty: old.dirty,
+            page: victim.page,
+            dirty: victim.dirty,
         }))
     }
 }
 
 pub fn optimal_faults(trace: &[u32], frames: usize) -> usize {
-    let (mut resident, mut faults) = (Vec::new(), 0);
+    let mut resident = Vec::new();
+    let mut faults = 0;
     for (now, page) in trace.iter().enumerate() {
         if resident.contains(page) {
             continue;
         }
+
         faults += 1;
         if resident.len() == frames {
+            // A page that is never used again is the best victim, so treat it as furthest away.
             let next_use = |page: &u32| {
                 trace[now..]
                     .iter()
