@@ -1,4 +1,8 @@
 const DAY: u64 = 86_400;
+const DAYS_PER_YEAR: u64 = 365;
+const BITS_PER_BYTE: u64 = 8;
+/// A code consists of digits, uppercase letters and lowercase letters.
+const ALPHABET_SIZE: u64 = 62;
 
 #[derive(Debug)]
 pub struct LinkLoad {
@@ -25,11 +29,13 @@ pub struct LinkPlan {
 }
 
 pub fn shortener(load: &LinkLoad) -> LinkPlan {
+    // Every retained link needs its own code, not just one day's or one year's links.
     let links = load.links_per_day * load.retention_days;
     let mut code_len = 1;
-    while 62u64.saturating_pow(code_len) < links {
+    while ALPHABET_SIZE.saturating_pow(code_len) < links {
         code_len += 1;
     }
+
     LinkPlan {
         write_qps: at_peak(load.links_per_day, load.peak),
         read_qps: at_peak(load.reads_per_day, load.peak),
@@ -64,10 +70,12 @@ pub struct FeedPlan {
 }
 
 pub fn twitter(load: &FeedLoad) -> FeedPlan {
-    let copied = load.tweets_per_day - load.celebrity_tweets_per_day;
+    // A fanned-out tweet costs one timeline write per follower, which is why celebrities are left
+    // out.
+    let fanned_out_tweets = load.tweets_per_day - load.celebrity_tweets_per_day;
     FeedPlan {
         tweet_qps: at_peak(load.tweets_per_day, load.peak),
-        fanout_writes_per_sec: at_peak(copied * load.followers, load.peak),
+        fanout_writes_per_sec: at_peak(fanned_out_tweets * load.followers, load.peak),
         timeline_cache_bytes: load.users * load.timeline_len * load.bytes_per_entry,
     }
 }
@@ -99,19 +107,20 @@ pub struct PhotoPlan {
 }
 
 pub fn instagram(load: &PhotoLoad) -> PhotoPlan {
-    let stored: u64 = load.variants.iter().map(|v| v.bytes).sum();
-    let served: u64 = load
-        .variants
-        .iter()
-        .map(|v| v.bytes * v.views_per_day)
-        .sum();
+    // Every variant of a photo is stored, but a view downloads only one of them.
+    let bytes_per_photo: u64 = load.variants.iter().map(|variant| variant.bytes).sum();
+    let daily_bytes = |variant: &Variant| variant.bytes * variant.views_per_day;
+    let served_bytes_per_day: u64 = load.variants.iter().map(daily_bytes).sum();
+    let uploaded_bytes_per_day = load.photos_per_day * load.upload_bytes;
+
     PhotoPlan {
-        upload_bits_per_sec: at_peak(load.photos_per_day * load.upload_bytes * 8, load.peak),
-        storage_bytes_per_year: load.photos_per_day * stored * 365,
-        cdn_bits_per_sec: at_peak(served * 8, load.peak),
+        upload_bits_per_sec: at_peak(uploaded_bytes_per_day * BITS_PER_BYTE, load.peak),
+        storage_bytes_per_year: load.photos_per_day * bytes_per_photo * DAYS_PER_YEAR,
+        cdn_bits_per_sec: at_peak(served_bytes_per_day * BITS_PER_BYTE, load.peak),
     }
 }
 
+/// Converts a daily total to a peak rate per second. It multiplies first, to round only once.
 fn at_peak(per_day: u64, peak: u64) -> u64 {
     (per_day * peak).div_ceil(DAY)
 }

@@ -1,6 +1,10 @@
 use std::ops::Range;
 
 pub const DIGITS: &[u8; 62] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+const BASE: u64 = DIGITS.len() as u64;
+/// Six bits can hold any base62 digit.
+const BITS_PER_DIGIT: u32 = 6;
+const MAX_ALIAS_LEN: usize = 32;
 
 /// Given: the round function f for round `number`. Returns 64 well-mixed bits. Use as many as you
 /// need.
@@ -20,43 +24,56 @@ pub struct Codes {
 
 impl Codes {
     pub fn encode(&self, id: u64) -> String {
-        let number = self.shuffle(id, [0, 1, 2, 3]);
-        (0..self.len)
-            .rev()
-            .map(|place| char::from(DIGITS[(number / 62u64.pow(place) % 62) as usize]))
-            .collect()
+        // A hash could collide, but a permutation maps distinct IDs to distinct numbers.
+        let number = self.permute(id, [0, 1, 2, 3]);
+
+        let mut code = String::new();
+        for place in (0..self.len).rev() {
+            let digit = number / BASE.pow(place) % BASE;
+            code.push(char::from(DIGITS[digit as usize]));
+        }
+        code
     }
 
     pub fn decode(&self, code: &str) -> Option<u64> {
         if code.len() != self.len as usize {
             return None;
         }
+
         let mut number = 0;
         for byte in code.bytes() {
-            number = number * 62 + DIGITS.binary_search(&byte).ok()? as u64;
+            let digit = DIGITS.binary_search(&byte).ok()?;
+            number = number * BASE + digit as u64;
         }
-        Some(self.shuffle(number, [3, 2, 1, 0]))
+        Some(self.permute(number, [3, 2, 1, 0]))
     }
 
     pub fn allows_alias(&self, alias: &str) -> bool {
-        (1..=32).contains(&alias.len())
-            && alias.bytes().all(|b| b == b'-' || DIGITS.contains(&b))
-            && self.decode(alias).is_none()
+        let has_valid_len = (1..=MAX_ALIAS_LEN).contains(&alias.len());
+        let has_valid_chars = alias.bytes().all(|b| b == b'-' || DIGITS.contains(&b));
+
+        // An alias that decodes to an ID would collide with that ID's code once it is issued.
+        has_valid_len && has_valid_chars && self.decode(alias).is_none()
     }
 
-    /// The halves are swapped again at the end, so running the same rounds in reverse order inverts
-    /// the permutation.
-    fn shuffle(&self, mut number: u64, rounds: [u64; 4]) -> u64 {
-        let count = 62u64.pow(self.len);
-        let bits = 3 * self.len;
-        let mask = (1 << bits) - 1;
+    /// Runs a Feistel network with the given round numbers. The halves are swapped again at the
+    /// end, so running the same rounds in reverse order inverts the permutation.
+    fn permute(&self, mut number: u64, rounds: [u64; 4]) -> u64 {
+        let code_count = BASE.pow(self.len);
+        let half_bits = self.len * BITS_PER_DIGIT / 2;
+        let mask = (1 << half_bits) - 1;
+
+        // The result can be too large for a code, so permute it again until it fits (cycle
+        // walking). Taking a remainder instead would cause collisions.
         loop {
-            let (mut left, mut right) = (number >> bits, number & mask);
-            for each in rounds {
-                (left, right) = (right, left ^ (round(self.key, each, right) & mask));
+            let mut left = number >> half_bits;
+            let mut right = number & mask;
+            for round_number in rounds {
+                (left, right) = (right, left ^ (round(self.key, round_number, right) & mask));
             }
-            number = (right << bits) | left;
-            if number < count {
+
+            number = (right << half_bits) | left;
+            if number < code_count {
                 return number;
             }
         }
@@ -74,7 +91,7 @@ pub trait Counter {
 
 pub struct Allocator {
     block_len: u64,
-    left: Range<u64>,
+    unused_ids: Range<u64>,
 }
 
 impl Allocator {
@@ -82,16 +99,18 @@ impl Allocator {
     pub fn new(block_len: u64) -> Self {
         Self {
             block_len,
-            left: 0..0,
+            unused_ids: 0..0,
         }
     }
 
     pub fn next_id(&mut self, counter: &mut dyn Counter) -> Result<u64, Down> {
-        if let Some(id) = self.left.next() {
+        if let Some(id) = self.unused_ids.next() {
             return Ok(id);
         }
+
+        // Reserving a whole block means that most IDs need no call to the shared counter.
         let first = counter.reserve(self.block_len)?;
-        self.left = first + 1..first + self.block_len;
+        self.unused_ids = first + 1..first + self.block_len;
         Ok(first)
     }
 }
