@@ -2,6 +2,10 @@ use std::collections::BTreeMap;
 
 pub type NodeId = usize;
 
+const SLOT_COUNT: u16 = 16_384;
+/// Keeps nodes that disagree about a slot from redirecting a client forever.
+const MAX_REQUESTS: usize = 4;
+
 /// Given: CRC-16/XMODEM.
 pub fn crc16(bytes: &[u8]) -> u16 {
     bytes.iter().fold(0, |crc, &byte| {
@@ -11,13 +15,16 @@ pub fn crc16(bytes: &[u8]) -> u16 {
     })
 }
 
+/// Returns the bytes between the first `{` and the next `}`, unless there are none.
+fn hash_tag(key: &[u8]) -> Option<&[u8]> {
+    let open = key.iter().position(|&byte| byte == b'{')?;
+    let rest = &key[open + 1..];
+    let close = rest.iter().position(|&byte| byte == b'}')?;
+    (close > 0).then_some(&rest[..close])
+}
+
 pub fn hash_slot(key: &[u8]) -> u16 {
-    let tag = key.iter().position(|&byte| byte == b'{').and_then(|open| {
-        let rest = &key[open + 1..];
-        let close = rest.iter().position(|&byte| byte == b'}')?;
-        (close > 0).then_some(&rest[..close])
-    });
-    crc16(tag.unwrap_or(key)) % 16384
+    crc16(hash_tag(key).unwrap_or(key)) % SLOT_COUNT
 }
 
 /// A command has at least one key, and its keys are distinct.
@@ -71,17 +78,20 @@ impl Node {
         if keys.iter().any(|key| hash_slot(key.as_bytes()) != slot) {
             return Reply::CrossSlot;
         }
-        let present = keys
-            .iter()
-            .filter(|&&key| self.data.contains_key(key))
-            .count();
-        let incomplete = present < keys.len();
+
+        let is_here = |key: &str| self.data.contains_key(key);
+        let present = keys.iter().filter(|key| is_here(key)).count();
+        let some_missing = present < keys.len();
+
         match self.slots[&slot] {
             SlotState::Elsewhere { owner } => Reply::Moved { slot, node: owner },
+            // A missing key may already have moved, and new keys are created on the target. If the
+            // keys are split between the nodes, neither can serve the command yet.
             SlotState::Migrating { target } if present == 0 => Reply::Ask { slot, node: target },
-            SlotState::Migrating { .. } if incomplete => Reply::TryAgain,
+            SlotState::Migrating { .. } if some_missing => Reply::TryAgain,
+            // Without `asking`, the client hasn't tried the source, which may still have the key.
             SlotState::Importing { source } if !asking => Reply::Moved { slot, node: source },
-            SlotState::Importing { .. } if incomplete && keys.len() > 1 => Reply::TryAgain,
+            SlotState::Importing { .. } if some_missing && keys.len() > 1 => Reply::TryAgain,
             _ => self.serve(command),
         }
     }
@@ -110,20 +120,25 @@ impl Client {
     /// `send(node, asking)` sends `command` to a node and returns the reply.
     pub fn run(&mut self, command: &Command, mut send: impl FnMut(NodeId, bool) -> Reply) -> Reply {
         let slot = hash_slot(command.keys()[0].as_bytes());
-        let mut next = (self.table.get(&slot).copied().unwrap_or(0), false);
+        let mut node_id = self.table.get(&slot).copied().unwrap_or(0);
+        let mut asking = false;
         let mut sent = 0;
+
         loop {
-            let reply = send(next.0, next.1);
+            let reply = send(node_id, asking);
             sent += 1;
-            next = match reply {
+            match reply {
                 Reply::Moved { slot, node } => {
                     self.table.insert(slot, node);
-                    (node, false)
+                    node_id = node;
                 }
-                Reply::Ask { node, .. } => (node, true),
+                // `Ask` is only about this request. The slot's other keys may not have moved yet.
+                Reply::Ask { node, .. } => node_id = node,
                 _ => return reply,
-            };
-            if sent == 4 {
+            }
+            asking = matches!(reply, Reply::Ask { .. });
+
+            if sent == MAX_REQUESTS {
                 return reply;
             }
         }

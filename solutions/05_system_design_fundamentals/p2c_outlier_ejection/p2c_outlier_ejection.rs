@@ -52,6 +52,9 @@ impl Balancer {
         if live.is_empty() {
             return None;
         }
+
+        // Compare only two random backends. Always taking the least loaded one would make balancers
+        // herd onto it. Removing the first sample keeps the two distinct.
         let mut chosen = live.swap_remove(rng.below(live.len()));
         if !live.is_empty() {
             let second = live[rng.below(live.len())];
@@ -59,6 +62,7 @@ impl Balancer {
                 chosen = second;
             }
         }
+
         self.backends[chosen].load += 1;
         Some(chosen)
     }
@@ -66,9 +70,12 @@ impl Balancer {
     /// Records that a request has finished. Called once per pick.
     pub fn finish(&mut self, backend: usize, outcome: Outcome, now: u64) {
         self.backends[backend].load -= 1;
+
+        // Requests that were in flight at the ejection must not count toward the next one.
         if self.is_ejected(backend, now) {
             return;
         }
+
         match outcome {
             Outcome::Success => self.backends[backend].failures = 0,
             Outcome::Error | Outcome::Timeout => self.count_failure(backend, now),
@@ -76,15 +83,20 @@ impl Balancer {
         }
     }
 
+    /// Counts a failure, and ejects the backend if it has had too many in a row.
     fn count_failure(&mut self, backend: usize, now: u64) {
+        // If most backends are failing, ejecting them all would only overload the rest.
         let ejected = self.backends.len() - self.live(now).len();
-        let has_room = ejected < self.backends.len() / 2;
+        let is_below_cap = ejected < self.backends.len() / 2;
+
         let backend = &mut self.backends[backend];
         backend.failures = backend.failures.saturating_add(1);
-        if backend.failures >= FAILURES_TO_EJECT && has_room {
+        if backend.failures >= FAILURES_TO_EJECT && is_below_cap {
             backend.failures = 0;
-            backend.ejected_for =
-                (backend.ejected_for * 2).clamp(FIRST_EJECTION_MS, LONGEST_EJECTION_MS);
+
+            // The duration doubles each time. It starts at 0, which `clamp` raises to the minimum.
+            let doubled = backend.ejected_for * 2;
+            backend.ejected_for = doubled.clamp(FIRST_EJECTION_MS, LONGEST_EJECTION_MS);
             backend.back_at = now + backend.ejected_for;
         }
     }

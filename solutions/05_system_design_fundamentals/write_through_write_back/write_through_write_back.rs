@@ -63,9 +63,12 @@ impl WriteThrough {
         if let Some(value) = self.lru.get(key) {
             return Ok(Some(value));
         }
-        Ok(store
-            .read(key)?
-            .inspect(|&value| self.lru.insert(key, value)))
+
+        let found = store.read(key)?;
+        if let Some(value) = found {
+            self.lru.insert(key, value);
+        }
+        Ok(found)
     }
 
     pub fn put(
@@ -74,6 +77,7 @@ impl WriteThrough {
         key: Key,
         value: Value,
     ) -> Result<(), StoreError> {
+        // Write to the store first, so that the cache never serves a value that the store rejected.
         store.write(key, value)?;
         self.lru.insert(key, value);
         Ok(())
@@ -118,13 +122,17 @@ impl WriteBack {
         key: Key,
         value: Value,
     ) -> Result<(), StoreError> {
-        self.keep(store, key, value)?;
+        self.cache(store, key, value)?;
+
         self.puts += 1;
         let write = Write {
             key,
             value,
             number: self.puts,
         };
+
+        // Replace a pending write in place. If it moved to the back, a key that is written often
+        // would never be flushed.
         match self.dirty.iter_mut().find(|older| older.key == key) {
             Some(older) => *older = write,
             None => self.dirty.push(write),
@@ -136,9 +144,11 @@ impl WriteBack {
         if let Some(value) = self.lru.get(key) {
             return Ok(Some(value));
         }
+
         let found = store.read(key)?;
         if let Some(value) = found {
-            self.keep(store, key, value)?;
+            // A read can evict a dirty key too.
+            self.cache(store, key, value)?;
         }
         Ok(found)
     }
@@ -146,19 +156,24 @@ impl WriteBack {
     /// Returns the write that a background flusher should send to the store next, or `None` if no
     /// key is dirty.
     pub fn next_write(&mut self) -> Option<Write> {
+        // The key stays dirty until `confirm`, because the write may still fail.
         self.dirty.first().copied()
     }
 
     /// Records that the store has accepted a write returned by `next_write`. This is never called
     /// for a failed write.
     pub fn confirm(&mut self, write: Write) {
+        // Match on the number, not the key or the value. A later `put` has a new number, so a late
+        // acknowledgment leaves its key dirty.
         self.dirty.retain(|dirty| dirty.number != write.number);
     }
 
     /// Caches a value, first flushing any dirty entry that it would evict.
-    fn keep(&mut self, store: &mut impl Store, key: Key, value: Value) -> Result<(), StoreError> {
+    fn cache(&mut self, store: &mut impl Store, key: Key, value: Value) -> Result<(), StoreError> {
         let victim = self.lru.victim(key);
         if let Some(&write) = self.dirty.iter().find(|write| Some(write.key) == victim) {
+            // The cache has the only copy of this value, so a failed write must prevent the
+            // eviction.
             store.write(write.key, write.value)?;
             self.confirm(write);
         }
