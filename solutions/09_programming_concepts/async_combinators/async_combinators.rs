@@ -19,7 +19,7 @@ struct Sleep {
 }
 
 impl Sleep {
-    fn disarm(&mut self) {
+    fn cancel_timer(&mut self) {
         if let Some(timer) = self.timer.take() {
             self.timers.remove(timer);
         }
@@ -33,7 +33,9 @@ impl Future for Sleep {
         if self.timers.now() >= self.deadline {
             return Poll::Ready(());
         }
-        self.disarm();
+
+        // Replace the timer on every poll, because only the most recent waker is sure to be valid.
+        self.cancel_timer();
         self.timer = Some(self.timers.insert(self.deadline, cx.waker().clone()));
         Poll::Pending
     }
@@ -41,7 +43,8 @@ impl Future for Sleep {
 
 impl Drop for Sleep {
     fn drop(&mut self) {
-        self.disarm();
+        // A future is canceled by dropping it, so it must not leave its timer behind.
+        self.cancel_timer();
     }
 }
 
@@ -57,14 +60,14 @@ pub fn sleep(timers: &Timers, millis: u64) -> Task<()> {
 pub fn race<T: 'static>(first: Task<T>, second: Task<T>) -> Task<T> {
     let mut tasks = vec![first, second];
     Box::pin(poll_fn(move |cx| {
-        let winner = tasks
-            .iter_mut()
-            .map(|task| task.as_mut().poll(cx))
-            .find(Poll::is_ready);
-        if winner.is_some() {
-            tasks.clear();
+        for task in &mut tasks {
+            if let Poll::Ready(output) = task.as_mut().poll(cx) {
+                // Cancel the loser now, because the caller may keep this future for a while.
+                tasks.clear();
+                return Poll::Ready(output);
+            }
         }
-        winner.unwrap_or(Poll::Pending)
+        Poll::Pending
     }))
 }
 
@@ -73,21 +76,28 @@ pub fn timeout<T: 'static>(
     millis: u64,
     task: Task<T>,
 ) -> Task<Result<T, Elapsed>> {
+    // Create the timer outside the `async` block, so that the time counts from this call rather
+    // than from the first poll.
     let timer = sleep(timers, millis);
     let expired = Box::pin(async {
         timer.await;
         Err(Elapsed)
     });
     let finished = Box::pin(async { Ok(task.await) });
+
+    // `race` prefers its first argument, so a task that is ready wins even if the time is up.
     race(finished, expired)
 }
 
+/// The state that `buffer_unordered` shares with its tasks' wakers.
 #[derive(Default)]
 struct Wakeups {
+    /// The indexes of the tasks that need to be polled again.
     woken: BTreeSet<usize>,
     parent: Option<Waker>,
 }
 
+/// Records which task was woken, so that the others don't have to be polled.
 struct ChildWaker {
     index: usize,
     wakeups: Arc<Mutex<Wakeups>>,
@@ -98,6 +108,8 @@ impl Wake for ChildWaker {
         let mut wakeups = self.wakeups.lock().unwrap();
         wakeups.woken.insert(self.index);
         let parent = wakeups.parent.take();
+
+        // Release the lock first, because the parent's waker can run arbitrary code.
         drop(wakeups);
         if let Some(parent) = parent {
             parent.wake();
@@ -112,14 +124,20 @@ pub fn buffer_unordered<T: 'static>(tasks: Vec<Task<T>>, limit: usize) -> Task<V
     let mut running = BTreeMap::new();
     let mut outputs = Vec::new();
     let wakeups = Arc::new(Mutex::new(Wakeups::default()));
+
     Box::pin(poll_fn(move |cx| {
+        // Take the whole set. A task that wakes itself then waits for the next poll, so it can't
+        // keep this loop from returning to the executor.
         let mut woken = {
             let mut wakeups = wakeups.lock().unwrap();
             wakeups.parent = Some(cx.waker().clone());
             std::mem::take(&mut wakeups.woken)
         };
+
         loop {
+            // Poll the tasks that were woken, and then start new ones while there is room.
             let (index, mut task) = if let Some(index) = woken.pop_first() {
+                // A waker can outlive its task, which must not be polled after it has finished.
                 let Some(task) = running.remove(&index) else {
                     continue;
                 };
@@ -131,6 +149,7 @@ pub fn buffer_unordered<T: 'static>(tasks: Vec<Task<T>>, limit: usize) -> Task<V
             } else {
                 break;
             };
+
             let wakeups = wakeups.clone();
             let waker = Waker::from(Arc::new(ChildWaker { index, wakeups }));
             match task.as_mut().poll(&mut Context::from_waker(&waker)) {
@@ -140,6 +159,7 @@ pub fn buffer_unordered<T: 'static>(tasks: Vec<Task<T>>, limit: usize) -> Task<V
                 }
             }
         }
+
         if outputs.len() < total {
             return Poll::Pending;
         }

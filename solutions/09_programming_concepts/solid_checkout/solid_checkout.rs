@@ -66,16 +66,23 @@ pub struct Checkout<P, S, C> {
 
 impl<P: Payments, S: Orders, C: Clock> Checkout<P, S, C> {
     pub fn place(&mut self, cart: &Cart) -> Result<Order, CheckoutError> {
+        // Read the clock once, so that all the rules and the order agree on the time.
         let at = self.clock.now();
-        let sum = cart.lines.iter().map(|(price, count)| price * count).sum();
-        let cents = self
-            .pricing
+        let mut cents = cart
+            .lines
             .iter()
-            .fold(sum, |total, rule| rule.apply(cart, total, at));
+            .map(|(price, quantity)| price * quantity)
+            .sum();
+        for rule in &self.pricing {
+            cents = rule.apply(cart, cents, at);
+        }
+
+        // The cart's ID is the idempotency key, so placing the same cart again can't charge twice.
         let receipt = self
             .payments
             .charge(&cart.id, cents)
             .map_err(CheckoutError::Payment)?;
+
         let order = Order {
             id: cart.id.clone(),
             cents,
@@ -83,10 +90,12 @@ impl<P: Payments, S: Orders, C: Clock> Checkout<P, S, C> {
             at,
         };
         self.orders.store(&order).map_err(CheckoutError::Store)?;
+
+        // Notify the observers last, so that they never hear of an order that wasn't stored.
         for observer in &mut self.observers {
             // The order is valid whatever happens here, and the panic message has already been
             // printed.
-            catch_unwind(AssertUnwindSafe(|| observer.placed(&order))).ok();
+            let _ = catch_unwind(AssertUnwindSafe(|| observer.placed(&order)));
         }
         Ok(order)
     }
@@ -100,18 +109,22 @@ pub struct Retrying<P> {
 
 impl<P: Payments> Payments for Retrying<P> {
     fn charge(&mut self, key: &str, cents: u64) -> Result<Receipt, PayError> {
+        // A charge that timed out may have gone through. Retrying is only safe with the same key.
         for _ in 1..self.attempts {
             let result = self.inner.charge(key, cents);
             if result != Err(PayError::Timeout) {
                 return result;
             }
         }
+
+        // The last attempt's result stands, even if it is a timeout.
         self.inner.charge(key, cents)
     }
 }
 
 pub struct Idempotent<P> {
     inner: P,
+    /// The amount and the receipt of each successful charge, by key.
     paid: HashMap<String, (u64, Receipt)>,
 }
 
@@ -127,9 +140,10 @@ impl<P> Idempotent<P> {
 impl<P: Payments> Payments for Idempotent<P> {
     fn charge(&mut self, key: &str, cents: u64) -> Result<Receipt, PayError> {
         match self.paid.get(key) {
-            Some(&(paid, receipt)) if paid == cents => Ok(receipt),
+            Some(&(paid_cents, receipt)) if paid_cents == cents => Ok(receipt),
             Some(_) => Err(PayError::Conflict),
             None => {
+                // Remember only a success, so that a failed charge can be tried again.
                 let receipt = self.inner.charge(key, cents)?;
                 self.paid.insert(key.to_string(), (cents, receipt));
                 Ok(receipt)

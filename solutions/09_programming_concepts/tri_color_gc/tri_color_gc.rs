@@ -7,6 +7,7 @@ enum Phase {
     #[default]
     Idle,
     Marking,
+    /// The slots in `next..end` haven't been swept yet.
     Sweeping {
         next: Id,
         end: Id,
@@ -18,28 +19,36 @@ pub struct Gc {
     pub heap: Heap,
     pub roots: [Option<Id>; 4],
     phase: Phase,
+    /// The worklist: marked objects whose fields haven't been scanned yet.
     gray: Vec<Id>,
 }
 
 impl Gc {
     pub fn alloc(&mut self, root: usize) -> Id {
         let id = self.heap.alloc();
+
+        // A new object must survive this cycle, so it starts black. It starts white if no sweep is
+        // going to reach its slot, because nothing would clear the mark for the next cycle.
         let marked = match self.phase {
             Phase::Idle => false,
             Phase::Marking => true,
             Phase::Sweeping { next, end } => (next..end).contains(&id),
         };
         self.heap.set_marked(id, marked);
+
         self.roots[root] = Some(id);
         id
     }
 
     pub fn set_root(&mut self, root: usize, target: Option<Id>) {
+        // The roots are scanned only at the start of a cycle, so they need the barrier too.
         self.shade(target);
         self.roots[root] = target;
     }
 
     pub fn write(&mut self, object: Id, field: usize, target: Option<Id>) {
+        // This is the write barrier. A black object isn't scanned again, so a white object that
+        // only it references would be freed while it is still reachable.
         self.shade(target);
         self.heap.set_field(object, field, target);
     }
@@ -52,6 +61,7 @@ impl Gc {
                 self.shade(root);
             }
         }
+
         for _ in 0..budget {
             if let Phase::Sweeping { next, end } = self.phase {
                 if next == end {
@@ -68,6 +78,8 @@ impl Gc {
                     self.shade(target);
                 }
             } else {
+                // With no gray objects left, every white one is garbage. Fixing `end` now keeps a
+                // growing heap from prolonging the sweep forever.
                 self.phase = Phase::Sweeping {
                     next: 0,
                     end: self.heap.slots(),
@@ -88,11 +100,13 @@ impl Gc {
         }
     }
 
+    /// Frees a slot's object if it is white.
     fn sweep(&mut self, id: Id) {
         if !self.heap.is_allocated(id) {
             return;
         }
         if self.heap.is_marked(id) {
+            // The survivor must start the next cycle white.
             self.heap.set_marked(id, false);
         } else {
             self.heap.free(id);
