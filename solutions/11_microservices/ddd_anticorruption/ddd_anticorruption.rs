@@ -56,39 +56,55 @@ pub trait Crm {
 
 pub struct LegacyCrmAdapter<'a>(pub &'a dyn Crm);
 
+/// The CRM's placeholder for a missing date. It must not leak into the domain model.
+const NO_DATE: &str = "0000-00-00";
+const ID_DIGITS: usize = 6;
+
+/// Returns a field without its padding. A missing field is empty.
 fn field<'a>(record: &'a Record, name: &str) -> &'a str {
     record.get(name).map_or("", |value| value.trim_matches(' '))
 }
 
-fn digits(text: &str, count: usize) -> Option<u32> {
-    let fits = text.len() == count && text.bytes().all(|b| b.is_ascii_digit());
-    text.parse().ok().filter(|_| fits)
+/// Parses exactly `count` digits. `parse` alone would also accept a leading `+`.
+fn parse_digits(text: &str, count: usize) -> Option<u32> {
+    if text.len() != count || !text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    text.parse().ok()
 }
 
-fn date(text: &str) -> Option<Date> {
+fn parse_date(text: &str) -> Option<Date> {
     let (year, rest) = text.split_once('-')?;
     let (month, day) = rest.split_once('-')?;
-    Date::new(digits(year, 4)?, digits(month, 2)?, digits(day, 2)?)
+    Date::new(
+        parse_digits(year, 4)?,
+        parse_digits(month, 2)?,
+        parse_digits(day, 2)?,
+    )
 }
 
 pub fn translate(record: &Record) -> Result<Customer, Error> {
-    let text = |name| Some(field(record, name)).filter(|value| !value.is_empty());
-    let cents = text("BAL")
+    let non_empty = |name| Some(field(record, name)).filter(|value| !value.is_empty());
+
+    // `parse` accepts a leading `+`, but the CRM's format doesn't.
+    let cents = non_empty("BAL")
         .filter(|value| !value.starts_with('+'))
         .and_then(|value| value.parse().ok());
+
     Ok(Customer {
-        name: text("NAME").ok_or(Error::Dirty("NAME"))?.into(),
-        mail: text("MAIL").map(String::from),
+        name: non_empty("NAME").ok_or(Error::Dirty("NAME"))?.into(),
+        mail: non_empty("MAIL").map(String::from),
         standing: match field(record, "STAT") {
             "01" => Standing::Active,
             "07" => Standing::Blocked,
             "09" => Standing::Closed,
+            // Guessing at an unknown code could treat a blocked customer as active.
             _ => return Err(Error::Dirty("STAT")),
         },
         cents: cents.ok_or(Error::Dirty("BAL"))?,
         since: match field(record, "SINCE") {
-            "" | "0000-00-00" => None,
-            value => Some(date(value).ok_or(Error::Dirty("SINCE"))?),
+            "" | NO_DATE => None,
+            value => Some(parse_date(value).ok_or(Error::Dirty("SINCE"))?),
         },
     })
 }
@@ -99,7 +115,11 @@ pub fn to_legacy(customer: &Customer, old: &Record) -> Record {
         Standing::Blocked => "07",
         Standing::Closed => "09",
     };
+
+    // A missing date becomes all zeros, which is formatted as `NO_DATE`.
     let Date(year, month, day) = customer.since.unwrap_or(Date(0, 0, 0));
+
+    // Start from the old record, to keep the fields that this service knows nothing about.
     let mut record = old.clone();
     record.extend([
         ("NAME".into(), customer.name.clone()),
@@ -114,10 +134,13 @@ pub fn to_legacy(customer: &Customer, old: &Record) -> Record {
 impl CustomerDirectory for LegacyCrmAdapter<'_> {
     fn find(&self, id: &str) -> Result<Customer, Error> {
         let number = id.strip_prefix("C-").ok_or(Error::BadId)?;
-        digits(number, 6).ok_or(Error::BadId)?;
+        parse_digits(number, ID_DIGITS).ok_or(Error::BadId)?;
+
         match self.0.fetch(number) {
             Ok(Some(record)) if field(&record, "ROLES").contains('C') => translate(&record),
+            // A record without the customer role, such as a supplier's, doesn't exist for sales.
             Ok(_) => Err(Error::NotFound),
+            // An outage isn't `NotFound`, or callers would conclude that the customer is gone.
             Err(_) => Err(Error::Unavailable),
         }
     }

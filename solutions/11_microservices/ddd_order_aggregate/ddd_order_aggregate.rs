@@ -1,5 +1,8 @@
 use std::collections::BTreeMap;
 
+const MAX_QUANTITY: u32 = 99;
+const MAX_LINES: usize = 20;
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Refused {
     /// A quantity, or the sum of two quantities, is not between 1 and 99.
@@ -34,7 +37,7 @@ pub struct Quantity(u32);
 impl Quantity {
     pub fn new(count: u32) -> Result<Self, Refused> {
         match count {
-            1..=99 => Ok(Self(count)),
+            1..=MAX_QUANTITY => Ok(Self(count)),
             _ => Err(Refused::BadQuantity),
         }
     }
@@ -58,6 +61,7 @@ impl Money {
         if self.currency != other.currency {
             return Err(Refused::OtherCurrency);
         }
+
         let cents = self.cents.checked_add(other.cents);
         Self::new(cents.ok_or(Refused::Overflow)?, self.currency)
     }
@@ -100,14 +104,18 @@ impl Order {
     }
 
     pub fn add_line(&mut self, product: u32, price: Money, more: Quantity) -> Result<(), Refused> {
-        self.check_open()?;
+        self.ensure_not_placed()?;
+
+        // Run every check before the first change, so that a rejected call leaves the order intact.
+        // `plus` also rejects a price in another currency.
         let total = self.total.plus(price.times(more)?)?;
         let quantity = match self.lines.get(&product) {
-            Some((known, _)) if *known != price => return Err(Refused::OtherPrice),
-            Some((_, before)) => Quantity::new(before.0 + more.0)?,
-            None if self.lines.len() == 20 => return Err(Refused::TooManyLines),
+            Some((old_price, _)) if *old_price != price => return Err(Refused::OtherPrice),
+            Some((_, old_quantity)) => Quantity::new(old_quantity.0 + more.0)?,
+            None if self.lines.len() == MAX_LINES => return Err(Refused::TooManyLines),
             None => more,
         };
+
         // Nothing can fail from here on.
         self.lines.insert(product, (price, quantity));
         self.total = total;
@@ -116,15 +124,17 @@ impl Order {
     }
 
     pub fn remove_line(&mut self, product: u32) -> Result<(), Refused> {
-        self.check_open()?;
+        self.ensure_not_placed()?;
         let (price, quantity) = self.lines.remove(&product).ok_or(Refused::NoSuchLine)?;
+
+        // This can't overflow or go negative, because the same amount was added to the total.
         self.total.cents -= price.cents * i64::from(quantity.0);
         self.events.push(Event::Removed(product));
         Ok(())
     }
 
     pub fn place(&mut self) -> Result<(), Refused> {
-        self.check_open()?;
+        self.ensure_not_placed()?;
         if self.lines.is_empty() {
             return Err(Refused::Empty);
         }
@@ -137,7 +147,7 @@ impl Order {
         std::mem::take(&mut self.events)
     }
 
-    fn check_open(&self) -> Result<(), Refused> {
+    fn ensure_not_placed(&self) -> Result<(), Refused> {
         if self.placed {
             return Err(Refused::AlreadyPlaced);
         }

@@ -32,8 +32,9 @@ pub enum Effect {
 /// Add any fields you need.
 #[derive(Default)]
 pub struct Orchestrator {
+    /// The current state of every order. Finished ones stay, so that `start` can't repeat them.
     states: BTreeMap<u64, State>,
-    /// Contains only unfinished orders.
+    /// When each unfinished order's command was last sent.
     sent_at: BTreeMap<u64, u64>,
 }
 
@@ -46,14 +47,17 @@ impl Orchestrator {
     }
 
     pub fn on_reply(&mut self, order: u64, serial: u64, succeeded: bool, now: u64) -> Vec<Effect> {
-        let Some(state) = self
-            .states
-            .get(&order)
-            .filter(|state| state.serial == serial)
-        else {
+        let Some(state) = self.states.get(&order) else {
             return Vec::new();
         };
-        let (good, bad) = match state.task {
+        // A late or duplicate reply is about a task that the order has already left.
+        if state.serial != serial {
+            return Vec::new();
+        }
+
+        // Until the pivot (`Charge`) succeeds, a failure compensates the earlier tasks in reverse
+        // order. Later tasks and the compensations are retried until they succeed.
+        let (on_success, on_failure) = match state.task {
             Task::HoldStock => (Task::BookCourier, Task::Cancelled),
             Task::BookCourier => (Task::Charge, Task::ReleaseStock),
             Task::Charge => (Task::Ship, Task::CancelCourier),
@@ -62,19 +66,23 @@ impl Orchestrator {
             Task::ReleaseStock => (Task::Cancelled, Task::ReleaseStock),
             Task::Completed | Task::Cancelled => return Vec::new(),
         };
-        self.enter(order, if succeeded { good } else { bad }, now)
+        let next = if succeeded { on_success } else { on_failure };
+        self.enter(order, next, now)
     }
 
     pub fn on_timer(&mut self, now: u64) -> Vec<Effect> {
         let due = self.sent_at.iter().filter(|&(_, at)| now - at >= TIMEOUT);
         let due: Vec<_> = due.map(|(order, _)| self.states[order]).collect();
+
         let mut effects = Vec::new();
         for state in due {
             match state.task {
+                // A task that timed out may have succeeded, so its own compensation comes first.
                 Task::HoldStock => effects.extend(self.enter(state.order, Task::ReleaseStock, now)),
                 Task::BookCourier => {
                     effects.extend(self.enter(state.order, Task::CancelCourier, now))
                 }
+                // Resend with the same ID, so that a charge can't be executed twice.
                 _ => effects.extend(self.resume(state, now)),
             }
         }
@@ -82,18 +90,21 @@ impl Orchestrator {
     }
 
     pub fn recover(saved: &[State], now: u64) -> (Self, Vec<Effect>) {
-        let mut last = BTreeMap::new();
+        // A later state overwrites an earlier one, which leaves each order's current state.
+        let mut latest = BTreeMap::new();
         for &state in saved {
-            last.insert(state.order, state);
+            latest.insert(state.order, state);
         }
-        let mut this = Self::default();
-        let effects = last
+
+        let mut orchestrator = Self::default();
+        let effects = latest
             .into_values()
-            .filter_map(|state| this.resume(state, now))
+            .filter_map(|state| orchestrator.resume(state, now))
             .collect();
-        (this, effects)
+        (orchestrator, effects)
     }
 
+    /// Moves an order to a task. The new serial gives the command a new ID.
     fn enter(&mut self, order: u64, task: Task, now: u64) -> Vec<Effect> {
         let serial = self.states.get(&order).map_or(1, |state| state.serial + 1);
         let state = State {
@@ -101,14 +112,18 @@ impl Orchestrator {
             serial,
             task,
         };
-        let mut out = vec![Effect::Save(state)];
-        out.extend(self.resume(state, now));
-        out
+
+        // Save before sending. Otherwise, a crash could leave a command that recovery doesn't know
+        // about, and so never compensates.
+        let mut effects = vec![Effect::Save(state)];
+        effects.extend(self.resume(state, now));
+        effects
     }
 
     /// Sets the order's state and sends its command, if it has one.
     fn resume(&mut self, state: State, now: u64) -> Option<Effect> {
         self.states.insert(state.order, state);
+
         if matches!(state.task, Task::Completed | Task::Cancelled) {
             self.sent_at.remove(&state.order);
             return None;

@@ -1,5 +1,8 @@
 use std::collections::BTreeMap;
 
+/// An instance counts as dead once its last heartbeat is this many seconds old.
+const TTL_SECS: u64 = 10;
+
 /// The tests create this with `Instances::default()`.
 #[derive(Default)]
 pub struct Instances {
@@ -14,11 +17,11 @@ impl Instances {
 
     /// Returns the live instances.
     pub fn present(&self, now: u64) -> Vec<String> {
-        self.last_report
-            .iter()
-            .filter(|&(_, at)| now - at < 10)
-            .map(|(name, _)| name.clone())
-            .collect()
+        // Check the age on every read, because a dead instance sends nothing that could trigger its
+        // removal. A `BTreeMap` yields the names in sorted order.
+        let reports = self.last_report.iter();
+        let live = reports.filter(|&(_, reported_at)| now - reported_at < TTL_SECS);
+        live.map(|(name, _)| name.clone()).collect()
     }
 }
 
