@@ -43,9 +43,12 @@ pub fn assemble(spans: Vec<Span>) -> Vec<Trace> {
         .collect()
 }
 
+/// Links one trace's spans into trees.
 fn build_trace(id: u64, spans: &BTreeMap<SpanId, Span>) -> Trace {
     let mut root = None;
     let mut orphans = Vec::new();
+
+    // Grouping by parent once avoids a search for each span's children, which would be quadratic.
     let mut by_parent = BTreeMap::<SpanId, Vec<Span>>::new();
     for &span in spans.values() {
         match span.parent {
@@ -53,6 +56,7 @@ fn build_trace(id: u64, spans: &BTreeMap<SpanId, Span>) -> Trace {
             Some(parent) if spans.contains_key(&parent) => {
                 by_parent.entry(parent).or_default().push(span)
             }
+            // The parent never arrived, but its descendants are still worth showing.
             Some(_) => orphans.push(span),
         }
     }
@@ -96,6 +100,7 @@ fn shift(node: &mut Node, offset: i64) {
 
     for child in &mut node.children {
         let child_offset = match extents.get(&child.span.host) {
+            // A child on the parent's host has the same clock, and so the same skew.
             _ if child.span.host == parent.host => offset,
             Some((start, end)) => {
                 // Move as little as possible. If the spans can't fit, align the starts.

@@ -190,6 +190,7 @@ impl Span<'_> {
 
 impl Drop for Span<'_> {
     fn drop(&mut self) {
+        // An early return skips `finish`, but the span must still be reported.
         self.finish();
     }
 }
@@ -218,28 +219,35 @@ impl Drop for Scope {
     }
 }
 
+const TRACE_HEADER: &str = "trace-id";
+const SPAN_HEADER: &str = "span-id";
+const SAMPLED_HEADER: &str = "sampled";
+/// Tells the baggage apart from the request's other headers.
+const BAGGAGE_PREFIX: &str = "baggage-";
+
 /// `headers` doesn't contain a context yet.
 pub fn inject(context: &Context, headers: &mut TextMap) {
-    headers.insert("trace-id".into(), context.trace.to_string());
-    headers.insert("span-id".into(), context.span.to_string());
-    headers.insert("sampled".into(), context.sampled.to_string());
+    headers.insert(TRACE_HEADER.into(), context.trace.to_string());
+    headers.insert(SPAN_HEADER.into(), context.span.to_string());
+    // Send the sampling decision too, so that the next service doesn't make its own.
+    headers.insert(SAMPLED_HEADER.into(), context.sampled.to_string());
     for (key, value) in &context.baggage {
-        headers.insert(format!("baggage-{key}"), value.clone());
+        headers.insert(format!("{BAGGAGE_PREFIX}{key}"), value.clone());
     }
 }
 
 pub fn extract(headers: &TextMap) -> Option<Context> {
     let mut baggage = TextMap::new();
     for (name, value) in headers {
-        if let Some(key) = name.strip_prefix("baggage-") {
+        if let Some(key) = name.strip_prefix(BAGGAGE_PREFIX) {
             baggage.insert(key.into(), value.clone());
         }
     }
 
     Some(Context {
-        trace: headers.get("trace-id")?.parse().ok()?,
-        span: headers.get("span-id")?.parse().ok()?,
-        sampled: headers.get("sampled")?.parse().ok()?,
+        trace: headers.get(TRACE_HEADER)?.parse().ok()?,
+        span: headers.get(SPAN_HEADER)?.parse().ok()?,
+        sampled: headers.get(SAMPLED_HEADER)?.parse().ok()?,
         baggage,
     })
 }
