@@ -7,31 +7,33 @@ pub fn expand(blocks: &[Block]) -> Result<Vec<Instance>, ExpandError> {
     expand_module(blocks, "", None)
 }
 
+/// Expands one module instance's blocks. `parent_each` is that instance's `each` value.
 fn expand_module(
     blocks: &[Block],
     prefix: &str,
-    parent: Option<&Value>,
+    parent_each: Option<&Value>,
 ) -> Result<Vec<Instance>, ExpandError> {
     let mut resources = Vec::new();
     for block in blocks {
-        for instance in instances(format!("{prefix}{}", block.name), &block.repeat, parent)? {
+        let address = format!("{prefix}{}", block.name);
+        for instance in instances(address, &block.repeat, parent_each)? {
             match &block.children {
                 None => resources.push(instance),
-                Some(children) => resources.extend(expand_module(
-                    children,
-                    &format!("{}.", instance.address),
-                    instance.each.as_ref(),
-                )?),
+                Some(children) => {
+                    let prefix = format!("{}.", instance.address);
+                    resources.extend(expand_module(children, &prefix, instance.each.as_ref())?);
+                }
             }
         }
     }
     Ok(resources)
 }
 
+/// Returns the instances of a single block, without expanding its children.
 fn instances(
     address: String,
     repeat: &Repeat,
-    parent: Option<&Value>,
+    parent_each: Option<&Value>,
 ) -> Result<Vec<Instance>, ExpandError> {
     let value = match repeat {
         Repeat::Single => {
@@ -40,9 +42,10 @@ fn instances(
                 each: None,
             }]);
         }
-        Repeat::Count(Value::ParentEach) | Repeat::ForEach(Value::ParentEach) => parent,
+        Repeat::Count(Value::ParentEach) | Repeat::ForEach(Value::ParentEach) => parent_each,
         Repeat::Count(value) | Repeat::ForEach(value) => Some(value),
     };
+
     let indexed = |i: i64| Instance {
         address: format!("{address}[{i}]"),
         each: None,
@@ -51,16 +54,19 @@ fn instances(
         address: format!("{address}[\"{key}\"]"),
         each: Some(value),
     };
+
     Ok(match (repeat, value) {
         (Repeat::Count(_), Some(&Value::Number(n @ 0..))) => (0..n).map(indexed).collect(),
         (Repeat::ForEach(_), Some(Value::Map(map))) => map
             .iter()
             .map(|(key, value)| keyed(key, value.clone()))
             .collect(),
+        // A `BTreeSet` sorts the keys and removes duplicates.
         (Repeat::ForEach(_), Some(Value::Set(keys))) => BTreeSet::from_iter(keys)
             .into_iter()
             .map(|key| keyed(key, Value::String(key.clone())))
             .collect(),
+        // Addresses have to be known at plan time, and they are printed, so they can't be secret.
         (_, Some(Value::Unknown)) => return Err(ExpandError::Unknown(address)),
         (_, Some(Value::Sensitive)) => return Err(ExpandError::Sensitive(address)),
         _ => return Err(ExpandError::Invalid(address)),
@@ -73,14 +79,19 @@ pub fn apply_moves(
     moves: &[Moved],
     configured: &BTreeSet<String>,
 ) -> Result<State, MoveError> {
-    let next: BTreeMap<_, _> = moves.iter().map(|m| (&m.from, &m.to)).collect();
-    if BTreeSet::from_iter(next.values()).len() < moves.len() {
+    // A shared `from` collapses in the map and a shared `to` collapses in the set, so either leaves
+    // fewer targets than there are moves.
+    let next_address: BTreeMap<_, _> = moves.iter().map(|m| (&m.from, &m.to)).collect();
+    if BTreeSet::from_iter(next_address.values()).len() < moves.len() {
         return Err(MoveError::Ambiguous);
     }
+
+    // Follow each chain to its end. No two moves share a `to`, so a chain can only loop by
+    // returning to its start.
     let mut destinations = BTreeMap::new();
     for Moved { from, to } in moves {
         let mut end = to;
-        while let Some(&further) = next.get(end) {
+        while let Some(&further) = next_address.get(end) {
             if end == from {
                 return Err(MoveError::Cycle);
             }
@@ -88,23 +99,30 @@ pub fn apply_moves(
         }
         destinations.insert(from, end);
     }
+
     let mentioned: BTreeSet<_> = moves
         .iter()
         .flat_map(|m| [without_key(&m.from), without_key(&m.to)])
         .collect();
+
     let mut moved = State::new();
     for (address, &id) in state {
-        let twin = address
-            .strip_suffix("[0]")
-            .map_or_else(|| format!("{address}[0]"), String::from);
-        let implied = configured.contains(&twin)
-            && !state.contains_key(&twin)
+        // Adding or removing `count` implies a move between `x` and `x[0]`, unless a move mentions
+        // `x`.
+        let counterpart = match address.strip_suffix("[0]") {
+            Some(bare) => bare.to_string(),
+            None => format!("{address}[0]"),
+        };
+        let has_implied_move = configured.contains(&counterpart)
+            && !state.contains_key(&counterpart)
             && !mentioned.contains(without_key(address));
+
         let target = match destinations.get(address) {
             Some(&end) => end,
-            None if implied => &twin,
+            None if has_implied_move => &counterpart,
             None => address,
         };
+
         if moved.insert(target.clone(), id).is_some() {
             return Err(MoveError::Occupied);
         }
@@ -121,6 +139,8 @@ pub fn refactor(zones: &[&str]) -> (Block, Vec<Moved>) {
         repeat: Repeat::ForEach(Value::Set(keys)),
         children: None,
     };
+
+    // The old indexes follow the list's order, not the sorted order of the new keys.
     let moves = zones.iter().enumerate().map(|(i, zone)| Moved {
         from: format!("{name}[{i}]"),
         to: format!("{name}[\"{zone}\"]"),

@@ -48,21 +48,26 @@ impl Block {
         format!("{}/{}", self.host(), self.length)
     }
 
-    fn free_bits(self) -> u32 {
+    /// Returns the number of bits after the prefix.
+    fn host_bits(self) -> u32 {
         self.width - self.length
     }
 
-    fn part(self, newbits: u32, number: u128) -> Result<Self, CidrError> {
-        let free = self
-            .free_bits()
+    /// Extends the prefix by `newbits` bits, and returns the subnet with this number.
+    fn subnet(self, newbits: u32, number: u128) -> Result<Self, CidrError> {
+        let subnet_host_bits = self
+            .host_bits()
             .checked_sub(newbits)
             .ok_or(CidrError::TooLong)?;
-        if number > ones(newbits) {
+        if number > low_mask(newbits) {
             return Err(CidrError::OutOfRange);
         }
-        let first = self.address & !ones(self.free_bits());
+
+        // Clear any host bits in the address, and put the number right after the old prefix. A
+        // plain `<<` would overflow for a shift of 128.
+        let network = self.address & !low_mask(self.host_bits());
         Ok(Self {
-            address: first | number.unbounded_shl(free),
+            address: network | number.unbounded_shl(subnet_host_bits),
             length: self.length + newbits,
             ..self
         })
@@ -70,43 +75,51 @@ impl Block {
 }
 
 /// Returns the largest `bits`-bit number. Unlike 2^bits, it always fits in a `u128`.
-fn ones(bits: u32) -> u128 {
+fn low_mask(bits: u32) -> u128 {
     !u128::MAX.unbounded_shl(bits)
 }
 
 pub fn cidrsubnet(prefix: &str, newbits: u8, netnum: u128) -> Result<String, CidrError> {
-    Ok(Block::parse(prefix)?.part(newbits.into(), netnum)?.text())
+    let block = Block::parse(prefix)?;
+    Ok(block.subnet(newbits.into(), netnum)?.text())
 }
 
 pub fn cidrhost(prefix: &str, hostnum: i128) -> Result<String, CidrError> {
     let block = Block::parse(prefix)?;
     let number = match u128::try_from(hostnum) {
         Ok(number) => Some(number),
-        Err(_) => ones(block.free_bits()).checked_sub(hostnum.unsigned_abs() - 1),
+        // A negative number counts back from the last address, which is -1.
+        Err(_) => low_mask(block.host_bits()).checked_sub(hostnum.unsigned_abs() - 1),
     };
-    Ok(block
-        .part(block.free_bits(), number.ok_or(CidrError::OutOfRange)?)?
-        .host())
+    let number = number.ok_or(CidrError::OutOfRange)?;
+
+    // An address is a subnet whose prefix uses all the bits.
+    Ok(block.subnet(block.host_bits(), number)?.host())
 }
 
 pub fn cidrsubnets(prefix: &str, newbits: &[u8]) -> Result<Vec<String>, CidrError> {
     let block = Block::parse(prefix)?;
-    let mut parts = Vec::new();
-    // An offset from the start of the block.
+    let mut subnets = Vec::new();
+
+    // The offset of the last address in use, from the start of the block.
     let mut last_used: Option<u128> = None;
     for &bits in newbits {
-        let free = block.part(bits.into(), 0)?.free_bits();
+        let subnet_host_bits = block.subnet(bits.into(), 0)?.host_bits();
+
+        // A subnet must be aligned to its size. Find the subnet of this size that contains the last
+        // used address, and take the next one.
         let number = match last_used {
             None => 0,
             Some(last) => last
-                .unbounded_shr(free)
+                .unbounded_shr(subnet_host_bits)
                 .checked_add(1)
                 .ok_or(CidrError::OutOfRange)?,
         };
-        parts.push(block.part(bits.into(), number)?.text());
-        last_used = Some(number.unbounded_shl(free) | ones(free));
+
+        subnets.push(block.subnet(bits.into(), number)?.text());
+        last_used = Some(number.unbounded_shl(subnet_host_bits) | low_mask(subnet_host_bits));
     }
-    Ok(parts)
+    Ok(subnets)
 }
 
 #[cfg(test)]
