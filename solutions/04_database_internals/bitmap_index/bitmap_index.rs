@@ -30,18 +30,26 @@ impl BitmapIndex {
     /// Builds the index for a column.
     pub fn build(column: &[Option<u16>]) -> Self {
         let rows = column.len();
-        let (mut values, mut nulls) = (BTreeMap::new(), Bitmap::default());
+        let mut values = BTreeMap::new();
+        let mut nulls = Bitmap::default();
+
         for (row, value) in column.iter().enumerate() {
             let bitmap = match value {
                 Some(value) => values.entry(*value).or_insert_with(Bitmap::default),
                 None => &mut nulls,
             };
+
+            // Touch only this row's bitmap. It catches up on the rows it missed with one run of
+            // zeros.
             bitmap.push(false, row - bitmap.len());
             bitmap.push(true, 1);
         }
+
+        // Pad every bitmap to the same length, which the bitwise operations require.
         for bitmap in values.values_mut().chain([&mut nulls]) {
             bitmap.push(false, rows - bitmap.len());
         }
+
         BitmapIndex {
             rows,
             values,
@@ -63,25 +71,30 @@ impl BitmapIndex {
                 yes: self.nulls.clone(),
                 no: self.nulls.not(),
             },
-            Pred::And(a, b) => {
-                let (a, b) = (self.truth(a), self.truth(b));
+            Pred::And(left, right) => {
+                let left = self.truth(left);
+                let right = self.truth(right);
+                // One false side decides the result, even if the other side is unknown.
                 Truth {
-                    yes: a.yes.and(&b.yes),
-                    no: a.no.or(&b.no),
+                    yes: left.yes.and(&right.yes),
+                    no: left.no.or(&right.no),
                 }
             }
-            Pred::Or(a, b) => {
-                let (a, b) = (self.truth(a), self.truth(b));
+            Pred::Or(left, right) => {
+                let left = self.truth(left);
+                let right = self.truth(right);
+                // Likewise, one true side decides an OR.
                 Truth {
-                    yes: a.yes.or(&b.yes),
-                    no: a.no.and(&b.no),
+                    yes: left.yes.or(&right.yes),
+                    no: left.no.and(&right.no),
                 }
             }
-            Pred::Not(a) => {
-                let a = self.truth(a);
+            Pred::Not(operand) => {
+                let operand = self.truth(operand);
+                // Swap the sets instead of inverting `yes`, so that an unknown row stays unknown.
                 Truth {
-                    yes: a.no,
-                    no: a.yes,
+                    yes: operand.no,
+                    no: operand.yes,
                 }
             }
         }
@@ -94,6 +107,8 @@ impl BitmapIndex {
         for bitmap in values.iter().filter_map(|value| self.values.get(value)) {
             yes = yes.or(bitmap);
         }
+
+        // A comparison with NULL is unknown, so the NULL rows belong to neither set.
         let no = yes.or(&self.nulls).not();
         Truth { yes, no }
     }

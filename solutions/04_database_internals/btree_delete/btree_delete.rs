@@ -20,6 +20,13 @@ pub enum Node<K, V> {
     },
 }
 
+/// The way that a key moves between two siblings.
+#[derive(Clone, Copy)]
+enum Direction {
+    ToLeft,
+    ToRight,
+}
+
 impl<K: Ord + Clone, V> BPlusTree<K, V> {
     /// Creates an empty tree whose nodes hold up to `max_keys` keys. `max_keys` must be at least 3.
     pub fn new(max_keys: usize) -> Self {
@@ -40,6 +47,9 @@ impl<K: Ord + Clone, V> BPlusTree<K, V> {
     /// Removes a key and returns its value.
     pub fn remove(&mut self, key: &K) -> Option<V> {
         let removed = self.remove_below(self.root, key);
+
+        // A merge of the root's last two children leaves it without keys. This is the only way that
+        // the tree gets shorter, so all leaves stay at the same depth.
         if let Node::Inner { keys, children } = &self.nodes[self.root]
             && keys.is_empty()
         {
@@ -59,11 +69,16 @@ impl<K: Ord + Clone, V> BPlusTree<K, V> {
                 return Some(values.remove(i));
             }
             Node::Inner { keys, children } => {
+                // A key that equals a separator is in the child to its right.
                 let i = keys.partition_point(|separator| separator <= key);
                 (i, children[i])
             }
         };
+
         let removed = self.remove_below(child, key)?;
+
+        // The parent fixes an underflow, because only it knows the siblings. A merge takes a key
+        // from the parent, so the underflow can continue up the tree.
         if self.spare(child) < 0 {
             self.fill_up(at, i);
         }
@@ -83,61 +98,75 @@ impl<K: Ord + Clone, V> BPlusTree<K, V> {
         let Node::Inner { children, .. } = &self.nodes[at] else {
             return;
         };
-        let left = i.checked_sub(1).map(|left| children[left]);
-        let right = children.get(i + 1).copied();
-        if left.is_some_and(|left| self.spare(left) > 0) {
-            self.borrow(at, i - 1, true);
-        } else if right.is_some_and(|right| self.spare(right) > 0) {
-            self.borrow(at, i, false);
+        let left_can_spare = i > 0 && self.spare(children[i - 1]) > 0;
+        let right_can_spare = i + 1 < children.len() && self.spare(children[i + 1]) > 0;
+
+        // Child `i` lies between separators `i - 1` and `i`. Merging is the last resort, because
+        // two nodes are only sure to fit into one if neither has a key to spare.
+        if left_can_spare {
+            self.borrow(at, i - 1, Direction::ToRight);
+        } else if right_can_spare {
+            self.borrow(at, i, Direction::ToLeft);
         } else {
+            // Merge with the left sibling, or with the right one if this is the first child.
             self.merge(at, i.saturating_sub(1));
         }
     }
 
     /// Moves one key left or right across separator `i` of a node.
-    fn borrow(&mut self, at: usize, i: usize, to_right: bool) {
+    fn borrow(&mut self, at: usize, i: usize, direction: Direction) {
         let (separator, left, right) = self.around(at, i);
         let separator = separator.clone();
-        let new = match self.nodes.pair_mut(left, right) {
+
+        let new_separator = match self.nodes.pair_mut(left, right) {
             (
                 Node::Leaf {
-                    keys: left,
+                    keys: left_keys,
                     values: left_values,
                     ..
                 },
                 Node::Leaf {
-                    keys: right,
+                    keys: right_keys,
                     values: right_values,
                     ..
                 },
             ) => {
-                shift(left, right, to_right);
-                shift(left_values, right_values, to_right);
-                right[0].clone()
+                shift(left_keys, right_keys, direction);
+                shift(left_values, right_values, direction);
+
+                // A leaf's separator is only a copy of a key, so the old one can be discarded.
+                right_keys[0].clone()
             }
             (
                 Node::Inner {
-                    keys: left,
+                    keys: left_keys,
                     children: left_children,
                 },
                 Node::Inner {
-                    keys: right,
+                    keys: right_keys,
                     children: right_children,
                 },
             ) => {
-                shift(left_children, right_children, to_right);
-                if to_right {
-                    right.insert(0, separator);
-                    left.pop().expect("it had keys to spare")
-                } else {
-                    left.push(separator);
-                    right.remove(0)
+                shift(left_children, right_children, direction);
+
+                // Rotate through the parent. The old separator moves down, because it divides the
+                // child that moved from its new neighbors, and the sibling's key moves up.
+                match direction {
+                    Direction::ToRight => {
+                        right_keys.insert(0, separator);
+                        left_keys.pop().expect("the sibling has a key to spare")
+                    }
+                    Direction::ToLeft => {
+                        left_keys.push(separator);
+                        right_keys.remove(0)
+                    }
                 }
             }
             _ => unreachable!("siblings are at the same depth"),
         };
+
         if let Node::Inner { keys, .. } = &mut self.nodes[at] {
-            keys[i] = new;
+            keys[i] = new_separator;
         }
     }
 
@@ -147,31 +176,38 @@ impl<K: Ord + Clone, V> BPlusTree<K, V> {
         let Node::Inner { keys, children } = &mut self.nodes[at] else {
             return;
         };
+
         let separator = keys.remove(i);
         children.remove(i + 1);
+
         match (self.nodes.remove(right), &mut self.nodes[left]) {
             (
                 Node::Leaf {
-                    keys: more,
-                    values: more_values,
-                    next: behind,
+                    keys: right_keys,
+                    values: right_values,
+                    next: right_next,
                 },
                 Node::Leaf { keys, values, next },
             ) => {
-                keys.extend(more);
-                values.extend(more_values);
-                *next = behind;
+                // The separator is discarded, because the leaves already hold every entry.
+                keys.extend(right_keys);
+                values.extend(right_values);
+
+                // Unlink the removed leaf, or a range scan would follow a dangling ID.
+                *next = right_next;
             }
             (
                 Node::Inner {
-                    keys: more,
-                    children: more_children,
+                    keys: right_keys,
+                    children: right_children,
                 },
                 Node::Inner { keys, children },
             ) => {
+                // The separator moves down to divide the left node's last child from the right
+                // node's first child.
                 keys.push(separator);
-                keys.extend(more);
-                children.extend(more_children);
+                keys.extend(right_keys);
+                children.extend(right_children);
             }
             _ => unreachable!("siblings are at the same depth"),
         }
@@ -297,11 +333,10 @@ impl<K: Ord + Clone, V> BPlusTree<K, V> {
 }
 
 /// Moves an element from the end of `left` to the start of `right`, or the other way around.
-fn shift<T>(left: &mut Vec<T>, right: &mut Vec<T>, to_right: bool) {
-    if to_right {
-        right.splice(0..0, left.pop());
-    } else {
-        left.push(right.remove(0));
+fn shift<T>(left: &mut Vec<T>, right: &mut Vec<T>, direction: Direction) {
+    match direction {
+        Direction::ToRight => right.insert(0, left.pop().expect("the sibling has a key to spare")),
+        Direction::ToLeft => left.push(right.remove(0)),
     }
 }
 

@@ -39,11 +39,12 @@ impl<K: Ord + Clone, V> BPlusTree<K, V> {
 
     /// Returns the ID of the leaf where `key` belongs.
     fn leaf_of(&self, key: &K) -> usize {
-        let mut at = self.root;
-        while let Node::Inner { keys, children } = &self.nodes[at] {
-            at = children[keys.partition_point(|separator| separator <= key)];
+        let mut node = self.root;
+        while let Node::Inner { keys, children } = &self.nodes[node] {
+            // `<=` sends a key that equals a separator to the right child.
+            node = children[keys.partition_point(|separator| separator <= key)];
         }
-        at
+        node
     }
 
     /// Returns the value for `key`.
@@ -57,24 +58,34 @@ impl<K: Ord + Clone, V> BPlusTree<K, V> {
         let (separator, right) = match &mut self.nodes[at] {
             Node::Leaf { keys, values, next } if keys.len() > self.max_keys => {
                 let middle = keys.len() / 2;
-                let (keys, values) = (keys.split_off(middle), values.split_off(middle));
-                let next = *next;
-                (keys[0].clone(), Node::Leaf { keys, values, next })
+                let right_keys = keys.split_off(middle);
+
+                // A leaf copies the separator up, because every entry must stay in a leaf.
+                let separator = right_keys[0].clone();
+                let right = Node::Leaf {
+                    keys: right_keys,
+                    values: values.split_off(middle),
+                    next: *next,
+                };
+                (separator, right)
             }
             Node::Inner { keys, children } if keys.len() > self.max_keys => {
                 let middle = keys.len() / 2;
-                let children = children.split_off(middle + 1);
-                let right = keys.split_off(middle + 1);
-                (
-                    keys.pop()?,
-                    Node::Inner {
-                        keys: right,
-                        children,
-                    },
-                )
+                let right = Node::Inner {
+                    keys: keys.split_off(middle + 1),
+                    children: children.split_off(middle + 1),
+                };
+
+                // An internal node moves the separator up, so each half still has one more child
+                // than it has keys.
+                let separator = keys.pop()?;
+                (separator, right)
             }
             _ => return None,
         };
+
+        // A new leaf has inherited the old `next`, so pointing the old leaf at it completes the
+        // link.
         let right = self.nodes.add(right);
         if let Node::Leaf { next, .. } = &mut self.nodes[at] {
             *next = Some(right);
@@ -99,42 +110,49 @@ impl<K: Ord + Clone, V> BPlusTree<K, V> {
                 (i, children[i])
             }
         };
-        let (old, split) = self.insert_below(child, key, value);
-        if let (Some((separator, right)), Node::Inner { keys, children }) =
-            (split, &mut self.nodes[at])
+
+        // A child's split adds a key to this node, which may have to split in turn.
+        let (previous, split) = self.insert_below(child, key, value);
+        if let Some((separator, right)) = split
+            && let Node::Inner { keys, children } = &mut self.nodes[at]
         {
             keys.insert(i, separator);
             children.insert(i + 1, right);
         }
-        (old, self.split(at))
+        (previous, self.split(at))
     }
 
     /// Sets the value for `key` and returns the previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        let (old, split) = self.insert_below(self.root, key, value);
+        let (previous, split) = self.insert_below(self.root, key, value);
+
+        // The tree only grows at the root, which keeps all leaves at the same depth.
         if let Some((separator, right)) = split {
             self.root = self.nodes.add(Node::Inner {
                 keys: vec![separator],
                 children: vec![self.root, right],
             });
         }
-        old
+        previous
     }
 
     /// Returns the entries whose keys are in the range, in ascending order.
     pub fn range(&self, range: Range<K>) -> Vec<(&K, &V)> {
         let mut found = Vec::new();
-        let mut at = Some(self.leaf_of(&range.start));
-        while let Some(leaf) = at {
+
+        // Descend only once, and then follow the links between the leaves.
+        let mut current = Some(self.leaf_of(&range.start));
+        while let Some(leaf) = current {
             let (keys, values, next) = self.leaf(leaf);
-            let from = keys.partition_point(|key| *key < range.start);
-            for (key, value) in keys.iter().zip(values).skip(from) {
+            let start_index = keys.partition_point(|key| *key < range.start);
+            for (key, value) in keys.iter().zip(values).skip(start_index) {
                 if *key >= range.end {
+                    // The keys are sorted, so no later leaf can have a match.
                     return found;
                 }
                 found.push((key, value));
             }
-            at = next;
+            current = next;
         }
         found
     }

@@ -71,34 +71,40 @@ impl<P: Pages, L: Log> BufferPool<P, L> {
     pub fn pin(&mut self, id: PageId) -> Result<FrameId, PoolError> {
         let frame = match self.table.get(&id) {
             Some(frame) => *frame,
-            None => self.bring_in(id)?,
+            None => self.load_page(id)?,
         };
+
+        // Count the pins, because several callers can hold the same page.
         self.frames[frame].pins += 1;
         self.clock.touch(frame);
         Ok(frame)
     }
 
     /// Reads a page into a free frame, evicting another page if necessary.
-    fn bring_in(&mut self, id: PageId) -> Result<FrameId, PoolError> {
+    fn load_page(&mut self, id: PageId) -> Result<FrameId, PoolError> {
         let frame = if self.frames.len() < self.capacity {
             self.frames.len()
         } else {
             let victim = self.clock.victim(|frame| self.frames[frame].pins > 0);
             let victim = victim.ok_or(PoolError::NoFreeFrame)?;
+
+            // The victim's changes exist only in this frame, so save them before it is reused.
             self.write_back(victim);
             self.table.remove(&self.frames[victim].id);
             victim
         };
-        let new = Frame {
+
+        let loaded = Frame {
             id,
             page: self.pages.read(id),
             pins: 0,
             dirty: None,
         };
         match self.frames.get_mut(frame) {
-            Some(old) => *old = new,
-            None => self.frames.push(new),
+            Some(evicted) => *evicted = loaded,
+            None => self.frames.push(loaded),
         }
+
         self.table.insert(id, frame);
         Ok(frame)
     }
@@ -107,6 +113,9 @@ impl<P: Pages, L: Log> BufferPool<P, L> {
     pub fn unpin(&mut self, frame: FrameId, dirtied_at: Option<Lsn>) {
         let frame = &mut self.frames[frame];
         frame.pins -= 1;
+
+        // Callers can unpin in any order, so keep the highest LSN. `None` is less than any `Some`,
+        // so a reader never makes a dirty page clean.
         frame.dirty = frame.dirty.max(dirtied_at);
     }
 
@@ -114,6 +123,8 @@ impl<P: Pages, L: Log> BufferPool<P, L> {
     fn write_back(&mut self, frame: FrameId) {
         let frame = &mut self.frames[frame];
         if let Some(lsn) = frame.dirty.take() {
+            // This is the WAL rule. If the page reached the disk first, a crash could leave a
+            // change there with no log record to undo it.
             if self.log.flushed() < lsn {
                 self.log.flush(lsn);
             }
@@ -124,6 +135,7 @@ impl<P: Pages, L: Log> BufferPool<P, L> {
     /// Writes every dirty page that isn't pinned.
     pub fn flush_all(&mut self) {
         for frame in 0..self.frames.len() {
+            // A pinned page may be in the middle of a change.
             if self.frames[frame].pins == 0 {
                 self.write_back(frame);
             }

@@ -1,3 +1,5 @@
+const GROUP_BITS: usize = 64;
+
 /// One or more groups of 64 bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
@@ -22,16 +24,17 @@ impl Bitmap {
         if count == 0 {
             return;
         }
-        self.len += 64 * count;
+        self.len += GROUP_BITS * count;
 
-        let bit = group == u64::MAX;
-        if group != 0 && !bit {
+        let is_uniform = group == 0 || group == u64::MAX;
+        if !is_uniform {
             self.words
                 .extend(std::iter::repeat_n(Word::Literal(group), count));
             return;
         }
 
         // Extend a fill of the same bit, so that every bitmap has only one encoding.
+        let bit = group == u64::MAX;
         match self.words.last_mut() {
             Some(Word::Fill { bit: last, groups }) if *last == bit => *groups += count,
             _ => self.words.push(Word::Fill { bit, groups: count }),
@@ -44,25 +47,26 @@ impl Bitmap {
         let mut count = count;
 
         // Top up an incomplete last group first, because `append` needs a group boundary.
-        let used = self.len % 64;
+        let used = self.len % GROUP_BITS;
         if used > 0
             && let Some(Word::Literal(last)) = self.words.last_mut()
         {
-            let added = count.min(64 - used);
-            let updated = *last | (group & low_bits(added)) << used;
+            let added = count.min(GROUP_BITS - used);
+            let updated = *last | ((group & low_bits(added)) << used);
             *last = updated;
             self.len += added;
             count -= added;
-            if used + added == 64 {
+
+            if used + added == GROUP_BITS {
                 // The last group is now complete and may have to become a fill.
                 self.words.pop();
-                self.len -= 64;
+                self.len -= GROUP_BITS;
                 self.append(updated, 1);
             }
         }
 
-        self.append(group, count / 64);
-        let rest = count % 64;
+        self.append(group, count / GROUP_BITS);
+        let rest = count % GROUP_BITS;
         if rest > 0 {
             self.words.push(Word::Literal(group & low_bits(rest)));
             self.len += rest;
@@ -92,7 +96,7 @@ impl Bitmap {
             let group = op(left_group, right_group);
             let groups = left_count.min(right_count);
             let rest = self.len - result.len;
-            if rest < 64 {
+            if rest < GROUP_BITS {
                 // `op` may have set bits past the end of the bitmap.
                 result.words.push(Word::Literal(group & low_bits(rest)));
                 result.len += rest;
@@ -118,6 +122,7 @@ impl Bitmap {
 
     /// Returns the complement of the bitmap.
     pub fn not(&self) -> Bitmap {
+        // `combine` already clears the bits past the end. The second operand is unused.
         self.combine(self, |a, _| !a)
     }
 
@@ -133,11 +138,12 @@ impl Bitmap {
         let mut start = 0;
         let ones = self.words.iter().flat_map(move |word| {
             let (group, groups) = word.run();
-            let bits = start..start + 64 * groups;
+            let bits = start..start + GROUP_BITS * groups;
             start = bits.end;
+
             // Skip a fill of zeros without visiting its bits.
             let bits = if group == 0 { 0..0 } else { bits };
-            bits.filter(move |bit| group >> (bit % 64) & 1 == 1)
+            bits.filter(move |bit| (group >> (bit % GROUP_BITS)) & 1 == 1)
         });
         Box::new(ones)
     }

@@ -23,14 +23,14 @@ pub fn merge<K: Ord, V, I: Iterator<Item = (K, V)>>(runs: Vec<I>) -> Merge<K, V,
         runs,
     };
     for run in 0..merge.runs.len() {
-        merge.take_from(run);
+        merge.advance(run);
     }
     merge
 }
 
 impl<K: Ord, V, I: Iterator<Item = (K, V)>> Merge<K, V, I> {
     /// Pushes a run's next entry onto the heap, if there is one.
-    fn take_from(&mut self, run: usize) {
+    fn advance(&mut self, run: usize) {
         if let Some((key, value)) = self.runs[run].next() {
             self.heads.push(Head { key, value, run });
         }
@@ -42,21 +42,27 @@ impl<K: Ord, V, I: Iterator<Item = (K, V)>> Iterator for Merge<K, V, I> {
 
     fn next(&mut self) -> Option<(K, V)> {
         let Head { key, value, run } = self.heads.pop()?;
-        self.take_from(run);
+
+        // Replace each popped head, so that every unfinished run stays in the heap.
+        self.advance(run);
+
+        // The newest version of a key is popped first. Discard its older versions, which are now at
+        // the top of the heap.
         while let Some(older) = self.heads.peek()
             && older.key == key
         {
-            let run = older.run;
+            let older_run = older.run;
             self.heads.pop();
-            self.take_from(run);
+            self.advance(older_run);
         }
         Some((key, value))
     }
 }
 
-/// `BinaryHeap` is a max-heap. Which of two heads must be popped first?
+/// `BinaryHeap` is a max-heap, so the head that must be popped first compares as the greatest.
 impl<K: Ord, V> Ord for Head<K, V> {
     fn cmp(&self, other: &Self) -> Ordering {
+        // The smallest key comes first, and the newest run wins a tie.
         let by_key = other.key.cmp(&self.key);
         by_key.then_with(|| self.run.cmp(&other.run))
     }

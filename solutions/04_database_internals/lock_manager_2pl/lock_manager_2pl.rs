@@ -40,21 +40,24 @@ fn compatible(a: Mode, b: Mode) -> bool {
 impl Lock {
     /// Returns whether a request is compatible with all current holders.
     fn admits(&self, tx: TxId, mode: Mode) -> bool {
+        // Ignore the transaction's own lock, or an upgrade would wait for itself.
         let mut others = self.holders.iter().filter(|(holder, _)| **holder != tx);
         others.all(|(_, held)| compatible(*held, mode))
     }
 
     /// Returns the transactions that this transaction is waiting for on this key.
     fn blockers(&self, tx: TxId) -> Vec<TxId> {
-        let Some(at) = self.queue.iter().position(|(other, _)| *other == tx) else {
+        let Some(position) = self.queue.iter().position(|(other, _)| *other == tx) else {
             return Vec::new();
         };
-        let mode = self.queue[at].1;
+        let (_, mode) = self.queue[position];
+
+        // No request jumps the queue, so those ahead of it can block it just as holders do.
         let holders = self.holders.iter().map(|(tx, mode)| (*tx, *mode));
-        let before = self.queue.iter().take(at).copied();
+        let queued_ahead = self.queue.iter().take(position).copied();
         holders
-            .chain(before)
-            .filter(|(other, theirs)| *other != tx && !compatible(*theirs, mode))
+            .chain(queued_ahead)
+            .filter(|(other, other_mode)| *other != tx && !compatible(*other_mode, mode))
             .map(|(other, _)| other)
             .collect()
     }
@@ -64,20 +67,22 @@ impl LockManager {
     /// Returns the youngest transaction that is in a cycle with this one, including this one
     /// itself.
     fn youngest_in_a_circle(&self, tx: TxId) -> Option<TxId> {
-        let behind = self.reach(tx);
-        let circle = behind
-            .into_iter()
-            .filter(|other| self.reach(*other).contains(&tx));
-        circle.max()
+        // A transaction is in a cycle with `tx` if each of them can reach the other.
+        let reachable = self.reachable_from(tx).into_iter();
+        let in_cycle = reachable.filter(|other| self.reachable_from(*other).contains(&tx));
+        in_cycle.max()
     }
 
     /// Returns all transactions that this one is waiting for, directly or transitively.
-    fn reach(&self, tx: TxId) -> BTreeSet<TxId> {
+    fn reachable_from(&self, tx: TxId) -> BTreeSet<TxId> {
         let mut seen = BTreeSet::new();
-        let mut todo = vec![tx];
-        while let Some(next) = todo.pop() {
-            let new = self.table.values().flat_map(|lock| lock.blockers(next));
-            todo.extend(new.filter(|other| seen.insert(*other)));
+        let mut stack = vec![tx];
+        while let Some(next) = stack.pop() {
+            for blocker in self.table.values().flat_map(|lock| lock.blockers(next)) {
+                if seen.insert(blocker) {
+                    stack.push(blocker);
+                }
+            }
         }
         seen
     }
@@ -86,20 +91,32 @@ impl LockManager {
     pub fn lock(&mut self, tx: TxId, key: Key, mode: Mode) -> Outcome {
         let lock = self.table.entry(key).or_default();
         let held = lock.holders.get(&tx);
-        if held >= Some(&mode) {
+
+        // `Exclusive` compares greater than `Shared`, so a held lock covers any weaker request.
+        if held.is_some_and(|held| *held >= mode) {
             return Outcome::Granted;
         }
-        let upgrade = held.is_some();
-        let waits = lock.queue.iter().any(|(other, _)| *other == tx);
-        if !waits && (upgrade || lock.queue.is_empty()) && lock.admits(tx, mode) {
+
+        let is_upgrade = held.is_some();
+        let is_queued = lock.queue.iter().any(|(other, _)| *other == tx);
+
+        // Waiting behind the queue keeps a stream of readers from starving a writer. An upgrade
+        // can't wait there, because the queue is waiting for the lock that it already holds.
+        let is_first_in_line = is_upgrade || lock.queue.is_empty();
+        if !is_queued && is_first_in_line && lock.admits(tx, mode) {
             lock.holders.insert(tx, mode);
             return Outcome::Granted;
         }
-        match (waits, upgrade) {
-            (true, _) => {}
-            (false, true) => lock.queue.push_front((tx, mode)),
-            (false, false) => lock.queue.push_back((tx, mode)),
+
+        // A repeated request keeps its place in the queue.
+        if !is_queued {
+            if is_upgrade {
+                lock.queue.push_front((tx, mode));
+            } else {
+                lock.queue.push_back((tx, mode));
+            }
         }
+
         match self.youngest_in_a_circle(tx) {
             Some(victim) => Outcome::Deadlock { victim },
             None => Outcome::Waiting,
@@ -112,6 +129,9 @@ impl LockManager {
         self.table.retain(|key, lock| {
             lock.holders.remove(&tx);
             lock.queue.retain(|(other, _)| *other != tx);
+
+            // Grant from the front, and stop at the first conflict so that no request jumps the
+            // queue. Removing a waiting request can unblock others too.
             while let Some((next, mode)) = lock.queue.front().copied()
                 && lock.admits(next, mode)
             {
@@ -119,6 +139,7 @@ impl LockManager {
                 lock.holders.insert(next, mode);
                 granted.push((next, *key));
             }
+
             // If there were no holders, the first waiter would already have been granted the lock.
             !lock.holders.is_empty()
         });

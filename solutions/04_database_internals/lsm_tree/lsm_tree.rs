@@ -35,18 +35,21 @@ impl Lsm {
 
     /// Deletes a key, whether or not it exists.
     pub fn delete(&mut self, key: u64) {
+        // Removing the key from the memtable would expose any older value in a run.
         self.memtable.insert(key, Entry::Tombstone);
     }
 
     /// Returns the value of a key.
     pub fn get(&self, key: u64) -> Option<String> {
-        let in_runs = || {
-            self.runs
-                .iter()
-                .rev()
-                .find_map(|run| run.get(key, &self.disk))
+        // Search from newest to oldest, and stop at the first entry. A tombstone ends the search
+        // too, because it shadows all older values.
+        let mut newest_first = self.runs.iter().rev();
+        let entry = match self.memtable.get(&key) {
+            Some(entry) => entry.clone(),
+            None => newest_first.find_map(|run| run.get(key, &self.disk))?,
         };
-        match self.memtable.get(&key).cloned().or_else(in_runs)? {
+
+        match entry {
             Entry::Value(value) => Some(value),
             Entry::Tombstone => None,
         }
@@ -57,6 +60,8 @@ impl Lsm {
         if self.memtable.is_empty() {
             return;
         }
+
+        // Tombstones are written too, because they may shadow values in older runs.
         let entries = std::mem::take(&mut self.memtable).into_iter();
         self.runs.push(Run::write(entries, &self.disk));
     }
@@ -64,14 +69,19 @@ impl Lsm {
     /// Returns the keys in the range and their values, in ascending order.
     pub fn scan(&self, range: RangeInclusive<u64>) -> Vec<(u64, String)> {
         if range.is_empty() {
+            // `BTreeMap::range` would panic if the start is after the end.
             return Vec::new();
         }
+
+        // `merge` lets the last input win, so the memtable goes after the runs.
         let mut inputs: Vec<Box<dyn Iterator<Item = (u64, Entry)>>> = Vec::new();
         for run in &self.runs {
             inputs.push(Box::new(run.scan(range.clone(), &self.disk)));
         }
         let recent = self.memtable.range(range);
         inputs.push(Box::new(recent.map(|(key, entry)| (*key, entry.clone()))));
+
+        // Drop tombstones only after the merge, in which they shadow the older values.
         let live = merge(inputs).filter_map(|(key, entry)| match entry {
             Entry::Value(value) => Some((key, value)),
             Entry::Tombstone => None,
@@ -82,14 +92,21 @@ impl Lsm {
     /// Replaces adjacent runs with a single merged run.
     pub fn compact(&mut self, runs: Range<usize>) {
         let nothing_is_older = runs.start == 0;
-        let inputs = self.runs[runs.clone()].iter();
-        let inputs = inputs
-            .map(|run| run.scan(0..=u64::MAX, &self.disk))
-            .collect();
-        let entries =
-            merge(inputs).filter(|(_, entry)| !nothing_is_older || *entry != Entry::Tombstone);
-        let merged = Some(Run::write(entries, &self.disk)).filter(|run| !run.is_empty());
-        for old in self.runs.splice(runs, merged) {
+        let scan_all = |run| Run::scan(run, 0..=u64::MAX, &self.disk);
+        let inputs = self.runs[runs.clone()].iter().map(scan_all).collect();
+
+        // Dropping a tombstone while an older run remains could bring a deleted key back.
+        let must_keep = |entry: &Entry| *entry != Entry::Tombstone || !nothing_is_older;
+        let entries = merge(inputs).filter(|(_, entry)| must_keep(entry));
+        let merged = Run::write(entries, &self.disk);
+
+        // The new run takes the place of the old ones, so newer runs still shadow it.
+        let replacement = if merged.is_empty() {
+            None
+        } else {
+            Some(merged)
+        };
+        for old in self.runs.splice(runs, replacement) {
             old.free(&self.disk);
         }
     }

@@ -70,19 +70,26 @@ impl Mvcc {
     /// Returns the value of a row that is visible to a transaction.
     fn visible(&self, tx: TxId, versions: &[Version]) -> Option<i64> {
         let open = &self.open[&tx];
+
+        // Read committed takes a new snapshot for each call. The other levels keep their first one.
         let horizon = match open.level {
             Level::ReadCommitted => self.last_commit,
             Level::Snapshot | Level::Serializable => open.began,
         };
-        let sees = |version: &&Version| match version.at {
+
+        // A transaction sees its own uncommitted version, but nobody else's.
+        let is_visible = |version: &&Version| match version.at {
             Some(commit) => commit <= horizon,
             None => version.by == tx,
         };
-        versions.iter().rev().find(sees)?.value
+        let newest = versions.iter().rev().find(is_visible)?;
+        newest.value
     }
 
     /// Returns the value of a row.
     pub fn get(&mut self, tx: TxId, key: Key) -> Option<i64> {
+        // Record the key even if the row doesn't exist, because a later insert makes this read
+        // stale.
         self.open.get_mut(&tx)?.keys.insert(key);
         self.visible(tx, self.rows.get(&key)?)
     }
@@ -93,11 +100,16 @@ impl Mvcc {
         tx: TxId,
         predicate: impl Fn(Key, i64) -> bool + 'static,
     ) -> Vec<(Key, i64)> {
-        let rows = self.rows.iter();
-        let found: Vec<(Key, i64)> = rows
-            .filter_map(|(key, versions)| Some((*key, self.visible(tx, versions)?)))
-            .filter(|(key, value)| predicate(*key, *value))
-            .collect();
+        let mut found = Vec::new();
+        for (&key, versions) in &self.rows {
+            if let Some(value) = self.visible(tx, versions)
+                && predicate(key, value)
+            {
+                found.push((key, value));
+            }
+        }
+
+        // Keep the predicate as well as the keys, so that `commit` can detect phantoms.
         if let Some(open) = self.open.get_mut(&tx) {
             open.keys.extend(found.iter().map(|(key, _)| *key));
             open.predicates.push(Box::new(predicate));
@@ -119,9 +131,13 @@ impl Mvcc {
     fn write(&mut self, tx: TxId, key: Key, value: Option<i64>) -> Result<(), Refused> {
         let versions = self.rows.entry(key).or_default();
         let open = self.open.get_mut(&tx).expect("the transaction is open");
+
         match versions.last_mut() {
+            // An uncommitted version (`at` is `None`) acts as its transaction's row lock.
             Some(last) if last.at.is_none() && last.by != tx => return Err(Refused::WouldBlock),
             Some(last) if last.at.is_none() => last.value = value,
+            // The first committer wins. Overwriting a version that this snapshot can't see would be
+            // a lost update.
             Some(last) if last.at > Some(open.began) && open.level != Level::ReadCommitted => {
                 return Err(Refused::Conflict);
             }
@@ -141,7 +157,9 @@ impl Mvcc {
             self.abort(tx);
             return Err(Refused::Conflict);
         }
+
         self.open.remove(&tx);
+        // All of the versions get the same commit number, so they become visible atomically.
         self.last_commit += 1;
         let versions = self.rows.values_mut().flatten();
         for version in versions.filter(|version| version.at.is_none() && version.by == tx) {
@@ -153,18 +171,23 @@ impl Mvcc {
     /// Returns whether everything that a serializable transaction read is still unchanged.
     fn reads_still_hold(&self, tx: TxId) -> bool {
         let open = &self.open[&tx];
+
+        // A read-only transaction is serializable as of its snapshot, so it needs no validation.
         if open.level != Level::Serializable || !open.wrote {
             return true;
         }
+
         for (&key, versions) in &self.rows {
             for version in versions {
                 let is_newer = version.at.is_some_and(|commit| commit > open.began);
                 if !is_newer {
                     continue;
                 }
+
                 if open.keys.contains(&key) {
                     return false;
                 }
+
                 // A phantom is a row that one of the transaction's scans would now find.
                 if let Some(value) = version.value
                     && open.predicates.iter().any(|matches| matches(key, value))
@@ -180,6 +203,7 @@ impl Mvcc {
     pub fn abort(&mut self, tx: TxId) {
         self.open.remove(&tx);
         for versions in self.rows.values_mut() {
+            // Removing the uncommitted versions also releases the row locks.
             versions.retain(|version| version.at.is_some() || version.by != tx);
         }
     }

@@ -59,16 +59,19 @@ pub trait CostModel {
 
 /// Returns the cheapest access path for a table, and its cost.
 pub fn access_path(table: &Table, costs: &impl CostModel) -> (Access, f64) {
-    let mut best = (Access::Sequential, costs.sequential(table.rows));
+    let mut best_path = Access::Sequential;
+    let mut best_cost = costs.sequential(table.rows);
     for (column, selectivity) in &table.filters {
         if table.indexes.contains(column) {
+            // An index isn't always cheaper, and the sequential scan wins a tie.
             let cost = costs.index(table.rows, *selectivity);
-            if cost < best.1 {
-                best = (Access::Index(*column), cost);
+            if cost < best_cost {
+                best_path = Access::Index(*column);
+                best_cost = cost;
             }
         }
     }
-    best
+    (best_path, best_cost)
 }
 
 /// A set of tables: bit `i` is set if table `i` is in it.
@@ -81,6 +84,7 @@ fn contains(set: Set, table: TableId) -> bool {
 impl Query {
     /// Returns the estimated number of rows after the tables in a set are filtered and joined.
     fn rows(&self, set: Set) -> f64 {
+        // Multiplying the selectivities assumes that all predicates are independent.
         let mut rows = 1.0;
         for (id, table) in self.tables.iter().enumerate() {
             if contains(set, id) {
@@ -90,6 +94,7 @@ impl Query {
                 }
             }
         }
+
         for join in &self.joins {
             let [a, b] = join.tables;
             if contains(set, a) && contains(set, b) {
@@ -101,46 +106,59 @@ impl Query {
 
     /// Returns the tables that may be joined to a set next.
     fn next(&self, set: Set) -> Set {
-        let mut joined = 0;
+        let mut neighbors = 0;
         for join in &self.joins {
             let [a, b] = join.tables;
             match (contains(set, a), contains(set, b)) {
-                (true, false) => joined |= 1 << b,
-                (false, true) => joined |= 1 << a,
+                (true, false) => neighbors |= 1 << b,
+                (false, true) => neighbors |= 1 << a,
                 _ => {}
             }
         }
+
         // If no join leads out of the set, any other table may follow as a cross product.
-        if joined == 0 { !set } else { joined }
+        if neighbors == 0 { !set } else { neighbors }
     }
 }
 
 /// Returns a cheapest join order for a query.
 pub fn join_order(query: &Query, costs: &impl CostModel) -> Plan {
-    let n = query.tables.len();
-    let singles: Vec<f64> = (0..n).map(|id| query.rows(1 << id)).collect();
-    let access: f64 = query
+    let table_count = query.tables.len();
+    let table_rows: Vec<f64> = (0..table_count).map(|id| query.rows(1 << id)).collect();
+
+    // Every plan reads each table once, so this cost doesn't affect the choice of an order.
+    let access_cost: f64 = query
         .tables
         .iter()
-        .map(|table| access_path(table, costs).1)
+        .map(|table| access_path(table, costs))
+        .map(|(_, cost)| cost)
         .sum();
+
     // For each reachable set: the cheapest total join cost, and the table that is joined last.
-    let mut best: HashMap<Set, (f64, TableId)> = (0..n).map(|id| (1 << id, (0.0, id))).collect();
-    let all: Set = (1 << n) - 1;
+    let mut best: HashMap<Set, (f64, TableId)> =
+        (0..table_count).map(|id| (1 << id, (0.0, id))).collect();
+    let all: Set = (1 << table_count) - 1;
+
+    // A subset is numerically smaller than its supersets, so each set's best plan is final by the
+    // time the loop extends it.
     for set in 1..all {
-        let Some((cost, _)) = best.get(&set).copied() else {
+        let Some(&(cost_so_far, _)) = best.get(&set) else {
             continue;
         };
-        let (so_far, next) = (query.rows(set), query.next(set));
-        for id in (0..n).filter(|&id| contains(next, id)) {
-            let bigger = set + (1 << id);
-            let cost = cost + costs.join(so_far, singles[id], query.rows(bigger));
-            let entry = best.entry(bigger).or_insert((cost, id));
-            if cost < entry.0 {
-                *entry = (cost, id);
+
+        let rows_so_far = query.rows(set);
+        let candidates = query.next(set);
+        for id in (0..table_count).filter(|&id| contains(candidates, id)) {
+            let extended = set | (1 << id);
+            let step_cost = costs.join(rows_so_far, table_rows[id], query.rows(extended));
+            let cost = cost_so_far + step_cost;
+            if best.get(&extended).is_none_or(|&(known, _)| cost < known) {
+                best.insert(extended, (cost, id));
             }
         }
     }
+
+    // Recover the order backward by removing the last table of each set in turn.
     let mut order = Vec::new();
     let mut set = all;
     while let Some((_, last)) = best.get(&set) {
@@ -148,9 +166,10 @@ pub fn join_order(query: &Query, costs: &impl CostModel) -> Plan {
         set &= !(1 << last);
     }
     order.reverse();
+    let (join_cost, _) = best[&all];
     Plan {
         order,
-        cost: access + best[&all].0,
+        cost: access_cost + join_cost,
     }
 }
 

@@ -7,6 +7,10 @@ pub const HEADER: usize = 4;
 /// The size of a slot.
 pub const SLOT: usize = 4;
 
+/// Marks a deleted slot. No record can start at this offset, because the header is there. A length
+/// of 0 wouldn't work as the marker, because a record may be empty.
+const DELETED: usize = 0;
+
 /// A slot number.
 pub type SlotId = usize;
 
@@ -32,17 +36,21 @@ impl SlottedPage {
     pub fn open(bytes: &[u8]) -> Result<Self, Corrupt> {
         let bytes = bytes.try_into().map_err(|_| Corrupt)?;
         let page = SlottedPage { bytes };
+
+        // Check the header first, so that reading the slots can't go past the end of the page.
         if page.end_of_slots() > page.start() || page.start() > PAGE {
             return Err(Corrupt);
         }
+
+        // Once the records are sorted, each must start at or after the end of the previous one.
         let mut records: Vec<Range<usize>> = page.records().map(|(_, record)| record).collect();
         records.sort_by_key(|record| (record.start, record.end));
-        let mut end = page.start();
+        let mut previous_end = page.start();
         for record in records {
-            if record.start < end || record.end > PAGE {
+            if record.start < previous_end || record.end > PAGE {
                 return Err(Corrupt);
             }
-            end = record.end;
+            previous_end = record.end;
         }
         Ok(page)
     }
@@ -54,25 +62,30 @@ impl SlottedPage {
 
     /// Deletes the record in a slot and returns whether there was one.
     pub fn delete(&mut self, id: SlotId) -> bool {
-        let is_there = self.record(id).is_some();
-        if is_there {
-            self.set_slot(id, 0, 0);
+        let exists = self.record(id).is_some();
+        if exists {
+            // The record's bytes stay where they are until a compaction needs the space.
+            self.set_slot(id, DELETED, 0);
         }
-        is_there
+        exists
     }
 
     /// Stores a record and returns its slot, or `None` if it doesn't fit.
     pub fn insert(&mut self, record: &[u8]) -> Option<SlotId> {
         let slots = self.slots();
-        let id = (0..slots).find(|id| self.record(*id).is_none());
-        let id = id.unwrap_or(slots);
-        let new_slot = if id == slots { SLOT } else { 0 };
-        if self.free() < new_slot + record.len() {
+        let deleted_slot = (0..slots).find(|id| self.record(*id).is_none());
+        let id = deleted_slot.unwrap_or(slots);
+
+        let slot_bytes = if id == slots { SLOT } else { 0 };
+        if self.free_bytes() < slot_bytes + record.len() {
             return None;
         }
-        if self.start() - self.end_of_slots() < new_slot + record.len() {
+
+        // There is enough space in total, but some of it may be in holes between records.
+        if self.start() - self.end_of_slots() < slot_bytes + record.len() {
             self.compact();
         }
+
         self.set_slots(slots.max(id + 1));
         self.place(id, record);
         Some(id)
@@ -84,10 +97,14 @@ impl SlottedPage {
         let Some(old) = self.record(id) else {
             return false;
         };
-        if self.free() + old.len() < record.len() {
+
+        // Check before changing anything, so that a failed update keeps the old record.
+        if self.free_bytes() + old.len() < record.len() {
             return false;
         }
-        self.set_slot(id, 0, 0);
+
+        // Delete the old record first, so that a compaction can reclaim its space.
+        self.set_slot(id, DELETED, 0);
         if self.start() - self.end_of_slots() < record.len() {
             self.compact();
         }
@@ -97,6 +114,8 @@ impl SlottedPage {
 
     /// Moves all records to the end of the page so that the free space is contiguous.
     fn compact(&mut self) {
+        // Read from a copy, because moving one record could overwrite another. Only the offsets
+        // change, so slot numbers stay valid.
         let old = SlottedPage { bytes: self.bytes };
         self.set_start(PAGE);
         for (id, record) in old.records() {
@@ -107,13 +126,13 @@ impl SlottedPage {
     /// Copies a record to the front of the record area and points the slot at it.
     fn place(&mut self, id: SlotId, record: &[u8]) {
         let start = self.start() - record.len();
-        self.bytes[start..][..record.len()].copy_from_slice(record);
+        self.bytes[start..start + record.len()].copy_from_slice(record);
         self.set_start(start);
         self.set_slot(id, start, record.len());
     }
 
     /// Returns the number of bytes not used by the header, the slots or the records.
-    fn free(&self) -> usize {
+    fn free_bytes(&self) -> usize {
         let records = self.records().map(|(_, record)| record.len());
         PAGE - self.end_of_slots() - records.sum::<usize>()
     }
@@ -126,8 +145,12 @@ impl SlottedPage {
     /// Returns the byte range of a slot's record, or `None` if the slot doesn't exist or was
     /// deleted.
     fn record(&self, id: SlotId) -> Option<Range<usize>> {
-        let (offset, len) = (id < self.slots()).then(|| self.slot(id))?;
-        (offset > 0).then_some(offset..offset + len)
+        if id >= self.slots() {
+            return None;
+        }
+
+        let (offset, len) = self.slot(id);
+        (offset != DELETED).then_some(offset..offset + len)
     }
 
     fn end_of_slots(&self) -> usize {

@@ -24,7 +24,9 @@ pub struct Run {
 impl Run {
     /// Writes a run from entries in ascending key order.
     pub fn write(entries: impl Iterator<Item = (u64, Entry)>, disk: &Disk) -> Run {
-        let (mut blocks, mut first_keys, mut keys) = (Vec::new(), Vec::new(), Vec::new());
+        let mut blocks = Vec::new();
+        let mut first_keys = Vec::new();
+        let mut keys = Vec::new();
         let mut entries = entries.peekable();
         while let Some((first, _)) = entries.peek() {
             first_keys.push(*first);
@@ -32,10 +34,13 @@ impl Run {
             keys.extend(block.iter().map(|(key, _)| *key));
             blocks.push(disk.write(block));
         }
+
+        // The filter's size depends on the number of keys, which is only known now.
         let mut filter = Bloom::for_keys(keys.len());
         for key in keys {
             filter.insert(key);
         }
+
         Run {
             blocks,
             first_keys,
@@ -45,13 +50,19 @@ impl Run {
 
     /// Returns the entry for a key.
     pub fn get(&self, key: u64, disk: &Disk) -> Option<Entry> {
+        // The filter is in memory, so most missing keys cost no disk read.
         if !self.filter.may_hold(key) {
             return None;
         }
-        let block = self.first_keys.partition_point(|first| *first <= key);
-        let mut entries = disk.read(self.blocks[block.checked_sub(1)?]);
-        let at = entries.binary_search_by_key(&key, |(key, _)| *key).ok()?;
-        Some(entries.swap_remove(at).1)
+
+        // Only the last block that starts at or before the key can contain it.
+        let blocks_started = self.first_keys.partition_point(|first| *first <= key);
+        let block = self.blocks[blocks_started.checked_sub(1)?];
+
+        let mut entries = disk.read(block);
+        let index = entries.binary_search_by_key(&key, |(key, _)| *key).ok()?;
+        let (_, entry) = entries.swap_remove(index);
+        Some(entry)
     }
 
     /// Returns the entries whose keys are in the range, in ascending order.
@@ -60,14 +71,18 @@ impl Run {
         range: RangeInclusive<u64>,
         disk: &'a Disk,
     ) -> Box<dyn Iterator<Item = (u64, Entry)> + 'a> {
-        let not_above = |key| self.first_keys.partition_point(|first| first <= key);
-        let from = not_above(range.start()).saturating_sub(1);
-        let to = not_above(range.end());
+        // The range can begin in the middle of a block, so include the last one that starts at or
+        // before it.
+        let blocks_started_by = |key| self.first_keys.partition_point(|first| first <= key);
+        let from = blocks_started_by(range.start()).saturating_sub(1);
+        let to = blocks_started_by(range.end());
         let blocks = if range.is_empty() {
             from..from
         } else {
             from..to
         };
+
+        // `flat_map` is lazy, so a block is read only when the caller gets to it.
         let entries = self.blocks[blocks]
             .iter()
             .flat_map(|block| disk.read(*block))
@@ -110,6 +125,7 @@ impl Bloom {
 
     /// Returns whether the key may have been inserted. `false` means that it definitely wasn't.
     fn may_hold(&self, key: u64) -> bool {
+        // Other keys may have set any of these bits, but one clear bit rules this key out.
         self.positions(key).all(|position| self.bits[position])
     }
 }
