@@ -7,6 +7,7 @@ pub type ReplicaId = u32;
 struct Counts(BTreeMap<ReplicaId, u64>);
 
 impl Counts {
+    /// Adds to a replica's count, and returns the new count.
     fn increase(&mut self, replica: ReplicaId, amount: u64) -> u64 {
         let count = self.0.entry(replica).or_default();
         *count += amount;
@@ -16,6 +17,7 @@ impl Counts {
     fn merge(&mut self, other: &Self) {
         for (&replica, &count) in &other.0 {
             let own = self.0.entry(replica).or_default();
+            // Unlike a sum, the maximum is idempotent, so a state that arrives twice counts once.
             *own = count.max(*own);
         }
     }
@@ -24,7 +26,8 @@ impl Counts {
         self.0.values().sum::<u64>() as i64
     }
 
-    fn covers(&self, (replica, number): Dot) -> bool {
+    /// Returns whether this version vector has seen the add.
+    fn has_seen(&self, (replica, number): Dot) -> bool {
         self.0.get(&replica).is_some_and(|&count| count >= number)
     }
 }
@@ -40,6 +43,8 @@ pub struct PnCounter {
 
 impl PnCounter {
     pub fn add(&mut self, replica: ReplicaId, amount: i64) {
+        // Merging keeps the higher count, so a count must never go down. Decrements therefore have
+        // counts of their own.
         let counts = if amount < 0 {
             &mut self.decrements
         } else {
@@ -60,11 +65,13 @@ impl PnCounter {
 
 #[derive(Clone, Debug, Default)]
 pub struct LwwRegister {
+    /// The winning write. Tuples compare field by field: the timestamp, and then the replica ID.
     latest: Option<(u64, ReplicaId, String)>,
 }
 
 impl LwwRegister {
     pub fn set(&mut self, replica: ReplicaId, timestamp: u64, value: &str) {
+        // Treat a local write like a remote one, so that it loses if the clock has gone backward.
         self.merge(&Self {
             latest: Some((timestamp, replica, value.into())),
         });
@@ -83,15 +90,19 @@ impl LwwRegister {
 
 #[derive(Clone, Debug, Default)]
 pub struct OrSet {
+    /// The adds that haven't been canceled.
     adds: BTreeMap<Dot, String>,
+    /// Every add that this replica has seen, canceled or not. This replaces tombstones.
     seen: Counts,
 }
 
 impl OrSet {
     pub fn add(&mut self, replica: ReplicaId, element: &str) {
+        // The new add supersedes the earlier ones, so repeating an add doesn't use more memory.
         self.remove(element);
-        let dot = (replica, self.seen.increase(replica, 1));
-        self.adds.insert(dot, element.into());
+
+        let count = self.seen.increase(replica, 1);
+        self.adds.insert((replica, count), element.into());
     }
 
     pub fn remove(&mut self, element: &str) {
@@ -103,13 +114,19 @@ impl OrSet {
     }
 
     pub fn merge(&mut self, other: &Self) {
-        self.adds
-            .retain(|dot, _| other.adds.contains_key(dot) || !other.seen.covers(*dot));
+        // If a replica has seen an add but doesn't have it, the add was canceled. If it hasn't seen
+        // the add, the add survives.
+        let canceled_by_other =
+            |dot: &Dot| other.seen.has_seen(*dot) && !other.adds.contains_key(dot);
+        self.adds.retain(|dot, _| !canceled_by_other(dot));
+
         for (&dot, element) in &other.adds {
-            if !self.seen.covers(dot) {
+            if !self.seen.has_seen(dot) {
                 self.adds.insert(dot, element.clone());
             }
         }
+
+        // Merge these last, because the checks above need what each side had seen before.
         self.seen.merge(&other.seen);
     }
 }

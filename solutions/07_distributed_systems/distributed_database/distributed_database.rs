@@ -95,12 +95,10 @@ impl Shard {
                 // That transaction may have a commit timestamp below `at`, so the latest version
                 // here may not be the right one.
                 Some(lock) if lock.start < at => locked(lock),
-                _ => Reply::Value(
-                    row.versions
-                        .range(..at)
-                        .next_back()
-                        .map(|(_, &value)| value),
-                ),
+                _ => {
+                    let latest = row.versions.range(..at).next_back();
+                    Reply::Value(latest.map(|(_, &value)| value))
+                }
             },
             Command::Prewrite {
                 start,
@@ -116,6 +114,8 @@ impl Shard {
                     return Reply::Aborted;
                 }
 
+                // Take the lock if it is free. A repeated prewrite finds its own lock, and
+                // succeeds.
                 let lock = *row.lock.get_or_insert(Lock {
                     start,
                     primary,
@@ -195,6 +195,7 @@ impl Txn {
         Ok(true)
     }
 
+    /// Rolls back every key, and returns `false` as the result of the commit.
     fn abort(&self, cluster: &mut dyn Cluster) -> Result<bool, Dead> {
         for &key in self.writes.keys() {
             cluster.call(key, Command::Rollback { start: self.start })?;

@@ -32,9 +32,12 @@ pub struct Job {
 }
 
 pub fn partition(key: &str, reduces: usize) -> usize {
-    let hash = key.bytes().fold(FNV_OFFSET, |hash, byte| {
-        (hash ^ u64::from(byte)).wrapping_mul(FNV_PRIME)
-    });
+    // Every worker must choose the same partition for a key, so the hash can't be randomly seeded
+    // as `HashMap`'s is.
+    let mut hash = FNV_OFFSET;
+    for byte in key.bytes() {
+        hash = (hash ^ u64::from(byte)).wrapping_mul(FNV_PRIME);
+    }
     (hash % reduces as u64) as usize
 }
 
@@ -46,7 +49,9 @@ struct Attempt {
 
 pub struct Coordinator {
     job: Job,
+    /// The live attempts, by ID.
     live: BTreeMap<u64, Attempt>,
+    /// The worker whose attempt completed each task.
     completed: BTreeMap<Task, Worker>,
     last_attempt: u64,
 }
@@ -63,26 +68,36 @@ impl Coordinator {
 
     pub fn request(&mut self, worker: Worker, now: u64) -> Assignment {
         self.expire(now);
+
         let maps = self.incomplete(Task::Map, self.job.maps);
         let reduces = self.incomplete(Task::Reduce, self.job.reduces);
         if reduces.is_empty() {
             return Assignment::Done;
         }
+
+        // A reduce task reads the output of every map task, so it has to wait for all of them.
         let phase = if maps.is_empty() { reduces } else { maps };
-        let idle = phase.iter().find(|&&task| self.attempts(task).is_empty());
-        let straggler = phase.iter().find(|&&task| match self.attempts(task)[..] {
-            [only] => only.worker != worker && now - only.started >= self.job.backup_after,
-            _ => false,
-        });
-        let Some(&task) = idle.or(straggler) else {
+        let unassigned = phase
+            .iter()
+            .find(|&&task| self.live_attempts(task).is_empty());
+        // A backup only helps on a different machine, and one backup per task limits the waste.
+        let straggler = phase
+            .iter()
+            .find(|&&task| match self.live_attempts(task)[..] {
+                [only] => only.worker != worker && now - only.started >= self.job.backup_after,
+                _ => false,
+            });
+        let Some(&task) = unassigned.or(straggler) else {
             return Assignment::Wait;
         };
+
         let inputs = match task {
             Task::Map(_) => Vec::new(),
             Task::Reduce(_) => (0..self.job.maps)
                 .filter_map(|map| self.completed.get(&Task::Map(map)).copied())
                 .collect(),
         };
+
         self.last_attempt += 1;
         let attempt = self.last_attempt;
         self.live.insert(
@@ -101,10 +116,14 @@ impl Coordinator {
     }
 
     pub fn complete(&mut self, attempt: u64, now: u64) -> bool {
+        // Expire first, because the task of an expired attempt may have been reassigned.
         self.expire(now);
         let Some(winner) = self.live.remove(&attempt) else {
             return false;
         };
+
+        // The first attempt to finish wins. Ending the others means that only one output is
+        // committed.
         self.live.retain(|_, other| other.task != winner.task);
         self.completed.insert(winner.task, winner.worker);
         true
@@ -112,15 +131,20 @@ impl Coordinator {
 
     pub fn worker_lost(&mut self, worker: Worker) {
         self.live.retain(|_, attempt| attempt.worker != worker);
+
+        // Map output is lost with the worker's local disk, but reduce output is in shared storage.
         self.completed
             .retain(|task, holder| *holder != worker || matches!(task, Task::Reduce(_)));
     }
 
+    /// Ends the attempts whose lease has run out.
     fn expire(&mut self, now: u64) {
         self.live
             .retain(|_, attempt| now - attempt.started < self.job.lease);
     }
 
+    /// Returns the incomplete tasks of one phase, in order. `kind` is `Task::Map` or
+    /// `Task::Reduce`.
     fn incomplete(&self, kind: fn(usize) -> Task, count: usize) -> Vec<Task> {
         (0..count)
             .map(kind)
@@ -128,7 +152,7 @@ impl Coordinator {
             .collect()
     }
 
-    fn attempts(&self, task: Task) -> Vec<&Attempt> {
+    fn live_attempts(&self, task: Task) -> Vec<&Attempt> {
         self.live
             .values()
             .filter(|attempt| attempt.task == task)

@@ -39,20 +39,22 @@ impl Node {
     }
 
     pub fn term_at(&self, index: u64) -> Option<u64> {
-        match index.checked_sub(self.snapshot.index)? {
-            0 => Some(self.snapshot.term),
-            distance => self
-                .entries
-                .get(distance as usize - 1)
-                .map(|entry| entry.term),
+        // The snapshot keeps the term of its last entry, which the next append is checked against.
+        if index == self.snapshot.index {
+            return Some(self.snapshot.term);
         }
+
+        let position = index.checked_sub(self.snapshot.index + 1)?;
+        self.entries.get(position as usize).map(|entry| entry.term)
     }
 
     pub fn compact(&mut self) -> Result<(), SaveError> {
+        // `state` reflects only the applied entries, so the later ones must stay in the log.
         let index = self.applied;
         let term = self
             .term_at(index)
             .expect("the last applied entry has a term");
+
         self.adopt(Snapshot {
             index,
             term,
@@ -69,6 +71,7 @@ impl Node {
                 prev_term,
                 entries: self.entries[(prev_index - self.snapshot.index) as usize..].to_vec(),
             },
+            // The follower needs entries that compaction has discarded.
             None => Message::InstallSnapshot(self.snapshot.clone()),
         }
     }
@@ -79,24 +82,33 @@ impl Node {
         prev_term: u64,
         entries: &[Entry],
     ) -> Result<bool, SaveError> {
-        if prev_index >= self.snapshot.index && self.term_at(prev_index) != Some(prev_term) {
+        // Entries inside the snapshot are committed, so they always count as matching.
+        let is_compacted = prev_index < self.snapshot.index;
+        if !is_compacted && self.term_at(prev_index) != Some(prev_term) {
             return Ok(false);
         }
+
+        // Truncate only at a conflict. An old message may repeat part of the log, and must not
+        // erase the entries after it.
         for (index, entry) in (prev_index + 1..).zip(entries) {
             if index > self.snapshot.index && self.term_at(index) != Some(entry.term) {
-                self.entries
-                    .truncate((index - self.snapshot.index - 1) as usize);
+                let position = (index - self.snapshot.index - 1) as usize;
+                self.entries.truncate(position);
                 self.entries.push(*entry);
             }
         }
+
+        // The leader counts an acknowledged entry as durable, so save before returning.
         self.storage.save_log(self.snapshot.index, &self.entries)?;
         Ok(true)
     }
 
     pub fn on_install(&mut self, snapshot: Snapshot) -> Result<(), SaveError> {
+        // A delayed snapshot must not roll the state machine back.
         if snapshot.index <= self.applied {
             return Ok(());
         }
+
         self.adopt(snapshot);
         self.save()
     }
@@ -104,6 +116,9 @@ impl Node {
     pub fn recover(storage: Storage) -> Self {
         let snapshot = storage.snapshot();
         let (prev_index, saved) = storage.log();
+
+        // After a crash between the two saves, the log is older than the snapshot and may overlap
+        // it.
         let entries = entries_after(&snapshot, prev_index, &saved);
         Self {
             storage,
@@ -114,6 +129,7 @@ impl Node {
         }
     }
 
+    /// Replaces the state with a snapshot, and keeps the entries that continue it.
     fn adopt(&mut self, snapshot: Snapshot) {
         self.entries = entries_after(&snapshot, self.snapshot.index, &self.entries);
         self.applied = snapshot.index;
@@ -130,13 +146,16 @@ impl Node {
 
 /// Returns the part of a log that continues the snapshot. The log starts after `prev_index`.
 fn entries_after(snapshot: &Snapshot, prev_index: u64, log: &[Entry]) -> Vec<Entry> {
-    let included = snapshot.index.saturating_sub(prev_index) as usize;
-    let matches = included == 0
+    let overlap = snapshot.index.saturating_sub(prev_index) as usize;
+
+    // If the snapshot's last entry has a different term here, the log has diverged from the
+    // committed history.
+    let continues_snapshot = overlap == 0
         || log
-            .get(included - 1)
+            .get(overlap - 1)
             .is_some_and(|last| last.term == snapshot.term);
-    if matches {
-        log[included..].to_vec()
+    if continues_snapshot {
+        log[overlap..].to_vec()
     } else {
         Vec::new()
     }

@@ -51,11 +51,12 @@ pub struct Swim {
     rng: Rng,
     period: u64,
     /// The period in which each member last changed.
-    changed: Vec<u64>,
+    changed_in: Vec<u64>,
     /// How often each queued update has been sent.
-    sent: BTreeMap<NodeId, u32>,
+    times_sent: BTreeMap<NodeId, u32>,
     /// The nodes that haven't been probed yet in this round.
     round: Vec<NodeId>,
+    /// The current probe, until it is acknowledged.
     unacknowledged: Option<Probe>,
 }
 
@@ -72,8 +73,8 @@ impl Swim {
             id,
             rng,
             period: 0,
-            changed: vec![0; nodes],
-            sent: BTreeMap::new(),
+            changed_in: vec![0; nodes],
+            times_sent: BTreeMap::new(),
             round: Vec::new(),
             unacknowledged: None,
         }
@@ -101,8 +102,8 @@ impl Swim {
         }
 
         self.members[update.node] = update;
-        self.changed[update.node] = self.period;
-        self.sent.insert(update.node, 0);
+        self.changed_in[update.node] = self.period;
+        self.times_sent.insert(update.node, 0);
     }
 
     pub fn piggyback(&mut self) -> Vec<Update> {
@@ -110,7 +111,7 @@ impl Swim {
         let limit = RETRANSMIT_MULTIPLIER * (self.members.len() + 1).next_power_of_two().ilog2();
 
         // The updates that were sent least often are the most likely to be new to the receiver.
-        let mut queue: Vec<_> = self.sent.iter_mut().collect();
+        let mut queue: Vec<_> = self.times_sent.iter_mut().collect();
         queue.sort_by_key(|(_, count)| **count);
         let mut updates = Vec::new();
         for (&node, count) in queue.into_iter().take(MAX_UPDATES) {
@@ -118,15 +119,15 @@ impl Swim {
             updates.push(self.members[node]);
         }
 
-        self.sent.retain(|_, count| *count < limit);
+        self.times_sent.retain(|_, count| *count < limit);
         updates
     }
 
     /// Returns `None` if there is no node left to probe.
     pub fn on_period(&mut self) -> Option<Packet> {
         self.period += 1;
-        for node in self.shuffled(|member| member.status == Status::Suspect) {
-            if self.period - self.changed[node] >= SUSPICION_PERIODS {
+        for node in self.shuffled_peers(|member| member.status == Status::Suspect) {
+            if self.period - self.changed_in[node] >= SUSPICION_PERIODS {
                 self.declare(node, Status::Dead);
             }
         }
@@ -141,7 +142,7 @@ impl Swim {
         self.round
             .retain(|&node| self.members[node].status != Status::Dead);
         if self.round.is_empty() {
-            self.round = self.shuffled(|member| member.status != Status::Dead);
+            self.round = self.shuffled_peers(|member| member.status != Status::Dead);
         }
 
         let target = self.round.pop()?;
@@ -164,8 +165,8 @@ impl Swim {
         };
 
         // Probe indirectly, because only our own link to the target may have failed.
-        let helpers =
-            self.shuffled(|member| member.status == Status::Alive && member.node != probe.target);
+        let helpers = self
+            .shuffled_peers(|member| member.status == Status::Alive && member.node != probe.target);
         helpers
             .into_iter()
             .take(HELPERS)
@@ -191,6 +192,7 @@ impl Swim {
         Some(Packet { to, kind, probe })
     }
 
+    /// Applies a new status to a node, and keeps its incarnation.
     fn declare(&mut self, node: NodeId, status: Status) {
         self.apply(Update {
             status,
@@ -199,7 +201,7 @@ impl Swim {
     }
 
     /// Returns the other nodes that match, in random order.
-    fn shuffled(&mut self, matches: impl Fn(&Update) -> bool) -> Vec<NodeId> {
+    fn shuffled_peers(&mut self, matches: impl Fn(&Update) -> bool) -> Vec<NodeId> {
         let mut nodes: Vec<NodeId> = (0..self.members.len())
             .filter(|&node| node != self.id && matches(&self.members[node]))
             .collect();
