@@ -76,8 +76,9 @@ impl Coordinator {
 
     pub fn join(&mut self, name: &str, topics: Topics, now: u64) {
         // A follower that rejoins with the same topics can keep its assignment.
-        let unchanged = self.members.get(name).is_some_and(|m| m.topics == topics);
-        if !unchanged || self.leader() == Some(name) {
+        let old_topics = self.members.get(name).map(|member| &member.topics);
+        let topics_changed = old_topics != Some(&topics);
+        if topics_changed || self.leader() == Some(name) {
             self.start_rebalance(now);
         }
 
@@ -196,9 +197,10 @@ impl Coordinator {
 
     /// Ends `Preparing` once every member has joined.
     fn try_complete_join(&mut self, now: u64) {
+        let all_joined = self.members.values().all(|member| member.joined);
         if self.members.is_empty() {
             self.state = State::Empty;
-        } else if self.state == State::Preparing && self.members.values().all(|m| m.joined) {
+        } else if self.state == State::Preparing && all_joined {
             self.state = State::Completing;
             self.state_since = now;
             self.generation += 1;

@@ -24,11 +24,13 @@ pub struct Log {
 
 impl Log {
     pub fn read(&self, offset: u64, max: usize) -> Vec<Record> {
-        let first = self
+        // Find the last segment that starts at or before `offset`. The record at `offset` may be
+        // gone, so the result can begin with a later one.
+        let first_segment = self
             .segments
             .partition_point(|segment| segment.base <= offset)
             .saturating_sub(1);
-        self.segments[first..]
+        self.segments[first_segment..]
             .iter()
             .flat_map(|segment| &segment.records)
             .skip_while(|record| record.offset < offset)
@@ -41,35 +43,46 @@ impl Log {
         let Some((active, sealed)) = self.segments.split_last_mut() else {
             return;
         };
-        let mut latest = HashMap::new();
-        let mut end = active.base;
+
+        // First pass: build the offset map. A full map can still update the keys that it has.
+        let mut latest_offsets = HashMap::new();
+        let mut mapped_up_to = active.base;
         let records = sealed.iter().flat_map(|segment| &segment.records);
         for record in records.filter(|record| record.offset >= self.first_dirty) {
-            if latest.len() == capacity && !latest.contains_key(&record.key) {
-                end = record.offset;
+            if latest_offsets.len() == capacity && !latest_offsets.contains_key(&record.key) {
+                mapped_up_to = record.offset;
                 break;
             }
-            latest.insert(record.key.clone(), record.offset);
+            latest_offsets.insert(record.key.clone(), record.offset);
         }
+
+        // Second pass: remove the superseded records and the expired tombstones.
         for segment in sealed {
             segment.records.retain_mut(|record| {
-                if latest
-                    .get(&record.key)
-                    .is_some_and(|&offset| offset > record.offset)
-                {
+                let latest = latest_offsets.get(&record.key);
+                if latest.is_some_and(|&offset| offset > record.offset) {
                     return false;
                 }
-                if record.value.is_some() || record.offset >= end {
+
+                // A tombstone that the map hasn't reached must stay, because older values of its
+                // key may still be in the log and would come back without it.
+                let is_tombstone = record.value.is_none();
+                if !is_tombstone || record.offset >= mapped_up_to {
                     return true;
                 }
-                let expired = record.delete_horizon.is_some_and(|horizon| now >= horizon);
-                record
-                    .delete_horizon
-                    .get_or_insert(now.saturating_add(retention));
-                !expired
+
+                // The first cleaning only sets the horizon, so that slow consumers get to see the
+                // delete.
+                match record.delete_horizon {
+                    Some(horizon) => now < horizon,
+                    None => {
+                        record.delete_horizon = Some(now.saturating_add(retention));
+                        true
+                    }
+                }
             });
         }
-        self.first_dirty = end;
+        self.first_dirty = mapped_up_to;
     }
 }
 

@@ -68,12 +68,16 @@ impl Accumulator {
         bytes: usize,
         now: u64,
     ) -> Result<(), BufferFull> {
+        // Sent batches still count, because they may have to be resent. That is what makes a slow
+        // broker push back on the caller.
         if self.used + bytes > self.config.buffer {
             return Err(BufferFull);
         }
         self.used += bytes;
+
         let batches = &mut self.partitions[partition].batches;
         match batches.back_mut() {
+            // A sent batch is frozen, because its response must apply to the same records.
             Some(last) if !last.sent && last.bytes + bytes <= self.config.batch_size => {
                 last.ids.push(id);
                 last.bytes += bytes;
@@ -91,21 +95,22 @@ impl Accumulator {
     /// Returns the requests to send now, one per broker.
     pub fn drain(&mut self, now: u64) -> BTreeMap<u32, Request> {
         let mut requests = BTreeMap::<u32, Request>::new();
-        for (number, partition) in self.partitions.iter_mut().enumerate() {
-            let followed = partition.batches.len() > 1;
+        for (partition_id, partition) in self.partitions.iter_mut().enumerate() {
+            let has_next_batch = partition.batches.len() > 1;
             let Some(batch) = partition.batches.front_mut() else {
                 continue;
             };
-            let ready = followed
+
+            let ready = has_next_batch
                 || batch.bytes >= self.config.batch_size
                 || now - batch.created >= self.config.linger;
+
+            // With one batch in flight per partition, a retry can't be overtaken by a later batch.
             if ready && !partition.waiting {
                 batch.sent = true;
                 partition.waiting = true;
-                requests
-                    .entry(partition.leader)
-                    .or_default()
-                    .insert(number, batch.ids.clone());
+                let request = requests.entry(partition.leader).or_default();
+                request.insert(partition_id, batch.ids.clone());
             }
         }
         requests
@@ -116,6 +121,7 @@ impl Accumulator {
     pub fn answer(&mut self, partition: usize, answer: Answer) -> Vec<u64> {
         let partition = &mut self.partitions[partition];
         partition.waiting = false;
+
         // If the oldest batch was never sent, this response belongs to an expired batch.
         if answer != Answer::Retriable
             && partition.batches.front().is_some_and(|batch| batch.sent)
@@ -131,11 +137,12 @@ impl Accumulator {
     pub fn expire(&mut self, now: u64) -> Vec<u64> {
         let mut ids = Vec::new();
         for partition in &mut self.partitions {
-            partition.batches.retain(|old| {
-                let expired = now - old.created >= self.config.timeout;
+            // Leave `waiting` set, because the response for an expired batch will still arrive.
+            partition.batches.retain(|batch| {
+                let expired = now - batch.created >= self.config.timeout;
                 if expired {
-                    self.used -= old.bytes;
-                    ids.extend(&old.ids);
+                    self.used -= batch.bytes;
+                    ids.extend(&batch.ids);
                 }
                 !expired
             });

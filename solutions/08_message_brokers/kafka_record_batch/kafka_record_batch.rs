@@ -14,8 +14,9 @@ const BODY_START: usize = 21;
 const MIN_LENGTH: i32 = (HEADER_LEN - PREFIX_LEN) as i32;
 const NO_ATTRIBUTES: i16 = 0;
 const NULL_LENGTH: i64 = -1;
-/// Set in every byte of a varint but the last. The other 7 bits are data.
+/// Set in every byte of a varint but the last.
 const CONTINUATION_BIT: u8 = 0x80;
+const DATA_BITS_PER_BYTE: usize = 7;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Record {
@@ -37,18 +38,18 @@ pub struct Batch {
 
 pub fn write_varint(out: &mut Vec<u8>, value: i64) {
     // Zigzag encoding moves the sign to the lowest bit, so small negative numbers stay short.
-    let mut bits = ((value << 1) ^ (value >> 63)) as u64;
+    let mut bits = ((value << 1) ^ (value >> (i64::BITS - 1))) as u64;
 
     while bits >= u64::from(CONTINUATION_BIT) {
         out.push(bits as u8 | CONTINUATION_BIT);
-        bits >>= 7;
+        bits >>= DATA_BITS_PER_BYTE;
     }
     out.push(bits as u8);
 }
 
 pub fn read_varint(reader: &mut Reader) -> Result<i64, Error> {
     let mut bits = 0;
-    for shift in (0..u64::BITS).step_by(7) {
+    for shift in (0..u64::BITS).step_by(DATA_BITS_PER_BYTE) {
         let byte = reader.u8()?;
         // The tenth byte has room for only one more bit.
         if shift == u64::BITS - 1 && byte > 1 {

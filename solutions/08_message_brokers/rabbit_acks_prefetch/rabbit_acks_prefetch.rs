@@ -1,4 +1,8 @@
 use std::collections::{BTreeMap, VecDeque};
+use std::ops::RangeInclusive;
+
+const UNLIMITED_PREFETCH: usize = 0;
+const ALL_TAGS: RangeInclusive<u64> = 0..=u64::MAX;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Delivery {
@@ -24,7 +28,8 @@ pub enum Error {
 }
 
 struct Message {
-    place: u64,
+    /// Its position in publishing order, which it keeps after a requeue.
+    position: u64,
     body: String,
     delivered: bool,
 }
@@ -33,7 +38,7 @@ struct Consumer {
     id: u32,
     channel: u32,
     prefetch: usize,
-    holds: usize,
+    unacked: usize,
 }
 
 #[derive(Default)]
@@ -49,19 +54,21 @@ pub struct Queue {
     /// The tests clear this after each call.
     pub sent: Vec<Delivery>,
     published: u64,
+    /// The messages that are waiting for delivery, by position.
     ready: BTreeMap<u64, Message>,
-    line: VecDeque<Consumer>,
+    /// In round-robin order, with the next one at the front.
+    consumers: VecDeque<Consumer>,
     channels: BTreeMap<u32, Channel>,
 }
 
 impl Queue {
     pub fn publish(&mut self, body: &str) {
         self.published += 1;
-        let place = self.published;
+        let position = self.published;
         self.ready.insert(
-            place,
+            position,
             Message {
-                place,
+                position,
                 body: body.into(),
                 delivered: false,
             },
@@ -74,11 +81,12 @@ impl Queue {
         if self.channels.entry(channel).or_default().closed {
             return Err(Error::Closed);
         }
-        self.line.push_back(Consumer {
+
+        self.consumers.push_back(Consumer {
             id,
             channel,
             prefetch,
-            holds: 0,
+            unacked: 0,
         });
         self.dispatch();
         Ok(())
@@ -95,8 +103,11 @@ impl Queue {
         if state.closed {
             return Err(Error::Closed);
         }
+
+        // An unknown tag usually means a double ack. It closes the channel, which requeues
+        // everything that the channel holds.
         let tags = match (tag, multiple) {
-            (0, true) => 0..=u64::MAX,
+            (0, true) => ALL_TAGS,
             _ if !state.outstanding.contains_key(&tag) => {
                 self.close(channel);
                 return Err(Error::UnknownTag);
@@ -104,37 +115,46 @@ impl Queue {
             (_, true) => 0..=tag,
             (_, false) => tag..=tag,
         };
+
         self.release(channel, tags, verdict);
+        // Settling frees prefetch capacity, and may have requeued messages.
         self.dispatch();
         Ok(())
     }
 
     pub fn close(&mut self, channel: u32) {
         self.channels.entry(channel).or_default().closed = true;
-        self.line.retain(|consumer| consumer.channel != channel);
-        self.release(channel, 0..=u64::MAX, Verdict::Requeue);
+        self.consumers
+            .retain(|consumer| consumer.channel != channel);
+
+        // Nobody knows whether these messages were processed, so they are delivered again.
+        self.release(channel, ALL_TAGS, Verdict::Requeue);
         self.dispatch();
     }
 
-    fn release(&mut self, channel: u32, tags: std::ops::RangeInclusive<u64>, verdict: Verdict) {
+    /// Settles a channel's outstanding deliveries in a range of tags.
+    fn release(&mut self, channel: u32, tags: RangeInclusive<u64>, verdict: Verdict) {
         let outstanding = &mut self.channels.entry(channel).or_default().outstanding;
         let tags: Vec<u64> = outstanding.range(tags).map(|(&tag, _)| tag).collect();
-        for (id, message) in tags.iter().filter_map(|tag| outstanding.remove(tag)) {
-            if let Some(consumer) = self.line.iter_mut().find(|c| c.id == id) {
-                consumer.holds -= 1;
+        for (consumer_id, message) in tags.iter().filter_map(|tag| outstanding.remove(tag)) {
+            if let Some(consumer) = self.consumers.iter_mut().find(|c| c.id == consumer_id) {
+                consumer.unacked -= 1;
             }
             if verdict == Verdict::Requeue {
-                self.ready.insert(message.place, message);
+                // The old position puts the message ahead of those that were published later.
+                self.ready.insert(message.position, message);
             }
         }
     }
 
+    /// Delivers ready messages for as long as some consumer has room.
     fn dispatch(&mut self) {
-        let has_room = |c: &Consumer| c.prefetch == 0 || c.holds < c.prefetch;
-        while let Some(at) = self.line.iter().position(has_room)
+        let has_room = |c: &Consumer| c.prefetch == UNLIMITED_PREFETCH || c.unacked < c.prefetch;
+        while let Some(index) = self.consumers.iter().position(has_room)
             && let Some((_, mut message)) = self.ready.pop_first()
-            && let Some(mut consumer) = self.line.remove(at)
+            && let Some(mut consumer) = self.consumers.remove(index)
         {
+            // Tags are numbered per channel, and a redelivery gets a new one.
             let channel = self.channels.entry(consumer.channel).or_default();
             channel.last_tag += 1;
             self.sent.push(Delivery {
@@ -143,12 +163,14 @@ impl Queue {
                 body: message.body.clone(),
                 redelivered: message.delivered,
             });
+
+            // Keep the message until it is settled, because the consumer may crash.
             message.delivered = true;
             channel
                 .outstanding
                 .insert(channel.last_tag, (consumer.id, message));
-            consumer.holds += 1;
-            self.line.push_back(consumer);
+            consumer.unacked += 1;
+            self.consumers.push_back(consumer);
         }
     }
 }

@@ -46,30 +46,35 @@ impl Broker {
         let Some(target) = self.queues.get_mut(queue) else {
             return;
         };
-        let ttl = target.ttl.into_iter().chain(message.ttl).min();
+
+        // The shorter TTL applies. `Option::min` wouldn't do, because it prefers `None`.
+        let ttl = [target.ttl, message.ttl].into_iter().flatten().min();
         target.entries.push_back(Entry {
             message,
             deadline: ttl.map(|ttl| now + ttl),
         });
+
+        // Look the queue up again each time, because dead-lettering can publish to any queue.
         while let Some(target) = self.queues.get_mut(queue)
-            && target
-                .max_length
-                .is_some_and(|max| target.entries.len() > max)
+            && let Some(max_length) = target.max_length
+            && target.entries.len() > max_length
             && let Some(head) = target.entries.pop_front()
         {
-            self.die(queue, head.message, Reason::MaxLength, now);
+            self.dead_letter(queue, head.message, Reason::MaxLength, now);
         }
     }
 
     pub fn tick(&mut self, now: u64) {
         let names: Vec<String> = self.queues.keys().cloned().collect();
-        let expired = |entry: &Entry| entry.deadline.is_some_and(|at| at <= now);
+        let is_expired = |entry: &Entry| entry.deadline.is_some_and(|deadline| deadline <= now);
+
+        // As in RabbitMQ, only the head can expire, so it holds up expired messages behind it.
         for name in names {
             while let Some(queue) = self.queues.get_mut(&name)
-                && queue.entries.front().is_some_and(expired)
+                && queue.entries.front().is_some_and(is_expired)
                 && let Some(head) = queue.entries.pop_front()
             {
-                self.die(&name, head.message, Reason::Expired, now);
+                self.dead_letter(&name, head.message, Reason::Expired, now);
             }
         }
     }
@@ -77,37 +82,43 @@ impl Broker {
     /// `entry` was taken from `queue`.
     pub fn reject(&mut self, queue: &str, entry: Entry, requeue: bool, now: u64) {
         if !requeue {
-            self.die(queue, entry.message, Reason::Rejected, now);
-        } else if let Some(home) = self.queues.get_mut(queue) {
-            home.entries.push_front(entry);
+            self.dead_letter(queue, entry.message, Reason::Rejected, now);
+        } else if let Some(source) = self.queues.get_mut(queue) {
+            source.entries.push_front(entry);
         }
     }
 
     /// `entry` was taken from `queue`.
     pub fn failed(&mut self, queue: &str, entry: Entry, most: u32, parking: &str, now: u64) {
-        let earlier = entry
-            .message
-            .deaths
-            .iter()
-            .find(|d| d.queue == queue && d.reason == Reason::Rejected)
-            .map_or(0, |d| d.count);
-        if earlier + 1 >= most {
+        // Count only this queue's rejections. A retry also expires in the delay queue, which isn't
+        // another attempt.
+        let is_rejection =
+            |death: &&Death| death.queue == queue && death.reason == Reason::Rejected;
+        let rejections = entry.message.deaths.iter().find(is_rejection);
+        let attempts = rejections.map_or(0, |death| death.count) + 1;
+
+        if attempts >= most {
             self.publish(parking, entry.message, now);
         } else {
-            self.reject(queue, entry, false, now);
+            self.dead_letter(queue, entry.message, Reason::Rejected, now);
         }
     }
 
-    fn die(&mut self, queue: &str, mut message: Message, reason: Reason, now: u64) {
+    /// Records why a message left `queue`, and publishes it to that queue's dead-letter queue.
+    fn dead_letter(&mut self, queue: &str, mut message: Message, reason: Reason, now: u64) {
         let Some(target) = self.queues[queue].dead_letters.clone() else {
             return;
         };
+
+        // Clear the message's own TTL, or it would expire again in every queue that it is moved to.
         message.ttl = None;
+
+        // Move this queue's entry to the front, so that `deaths` is ordered newest first.
         let deaths = &mut message.deaths;
-        let known = deaths
+        let existing = deaths
             .iter()
-            .position(|d| d.queue == queue && d.reason == reason);
-        let count = known.map_or(0, |at| deaths.remove(at).count) + 1;
+            .position(|death| death.queue == queue && death.reason == reason);
+        let count = existing.map_or(0, |index| deaths.remove(index).count) + 1;
         deaths.insert(
             0,
             Death {
@@ -116,11 +127,14 @@ impl Broker {
                 count,
             },
         );
-        let circling = deaths
+
+        // A cycle without a rejection involves no consumer, so it could go on forever. One with a
+        // rejection is a deliberate retry.
+        let is_automatic_cycle = deaths
             .iter()
-            .take_while(|d| d.reason != Reason::Rejected)
-            .any(|d| d.queue == target);
-        if !circling {
+            .take_while(|death| death.reason != Reason::Rejected)
+            .any(|death| death.queue == target);
+        if !is_automatic_cycle {
             self.publish(&target, message, now);
         }
     }

@@ -2,6 +2,8 @@ pub mod pattern;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+const DEFAULT_EXCHANGE: &str = "";
+
 pub type Table = BTreeMap<String, String>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,25 +47,21 @@ pub struct Broker {
 }
 
 impl Binding {
+    /// Returns whether an exchange of this kind sends a message along this binding.
     fn accepts(&self, kind: Kind, key: &str, headers: &Table) -> bool {
         match kind {
             Kind::Direct => self.key == key,
             Kind::Fanout => true,
             Kind::Topic => pattern::topic_matches(&self.key, key),
             Kind::Headers => {
-                let mut wanted = self
-                    .arguments
-                    .iter()
-                    .filter(|(name, _)| !name.starts_with("x-"));
-                let fits = |(name, value): (&String, &String)| headers.get(name) == Some(value);
-                if self
-                    .arguments
-                    .get("x-match")
-                    .is_some_and(|mode| mode == "any")
-                {
-                    wanted.any(fits)
-                } else {
-                    wanted.all(fits)
+                // Arguments that start with "x-" are settings of the binding, not headers to match.
+                let arguments = self.arguments.iter();
+                let mut required = arguments.filter(|(name, _)| !name.starts_with("x-"));
+                let has_header = |(name, value)| headers.get(name) == Some(value);
+
+                match self.arguments.get("x-match").map(String::as_str) {
+                    Some("any") => required.any(has_header),
+                    _ => required.all(has_header),
                 }
             }
         }
@@ -84,9 +82,12 @@ impl Broker {
     }
 
     pub fn bind(&mut self, source: &str, binding: Binding) -> Result<(), Error> {
-        if source.is_empty() || binding.target == Target::Exchange(String::new()) {
+        // The default exchange is implicitly bound to every queue, and that can't be changed.
+        let default_target = Target::Exchange(DEFAULT_EXCHANGE.into());
+        if source == DEFAULT_EXCHANGE || binding.target == default_target {
             return Err(Error::Refused);
         }
+
         let declared = match &binding.target {
             Target::Queue(name) => self.queues.contains(name),
             Target::Exchange(name) => self.exchanges.contains_key(name),
@@ -94,6 +95,7 @@ impl Broker {
         if !declared {
             return Err(Error::NotFound);
         }
+
         let (_, bindings) = self.exchanges.get_mut(source).ok_or(Error::NotFound)?;
         bindings.insert(binding);
         Ok(())
@@ -112,20 +114,26 @@ impl Broker {
         headers: &Table,
         mandatory: bool,
     ) -> Result<Routed, Error> {
-        let mut queues = if exchange.is_empty() {
+        let mut queues = if exchange == DEFAULT_EXCHANGE {
             Vec::from_iter(self.queues.get(key).cloned())
         } else {
             self.route(exchange, key, headers, &mut BTreeSet::new())?
         };
+
+        // A queue gets one copy, however many bindings lead to it.
         queues.sort();
         queues.dedup();
-        Ok(match (queues.is_empty(), mandatory) {
-            (false, _) => Routed::To(queues),
-            (true, true) => Routed::Returned,
-            (true, false) => Routed::Dropped,
-        })
+
+        if !queues.is_empty() {
+            Ok(Routed::To(queues))
+        } else if mandatory {
+            Ok(Routed::Returned)
+        } else {
+            Ok(Routed::Dropped)
+        }
     }
 
+    /// Returns the queues that a message reaches from an exchange, possibly with duplicates.
     fn route<'a>(
         &'a self,
         exchange: &'a str,
@@ -135,9 +143,12 @@ impl Broker {
     ) -> Result<Vec<String>, Error> {
         let (kind, bindings) = self.exchanges.get(exchange).ok_or(Error::NotFound)?;
         let mut queues = Vec::new();
+
+        // Bindings can form a cycle, so visit each exchange only once.
         if !seen.insert(exchange) {
             return Ok(queues);
         }
+
         for binding in bindings.iter().filter(|b| b.accepts(*kind, key, headers)) {
             match &binding.target {
                 Target::Queue(name) => queues.push(name.clone()),
