@@ -37,6 +37,9 @@ pub struct HpaSpec {
     pub down: Policy,
 }
 
+/// An average within this percentage of the target causes no scaling.
+const TOLERANCE_PERCENT: u32 = 10;
+
 /// Returns the number of pods that this metric calls for.
 pub fn recommend(metric: &Metric) -> u32 {
     let current = metric.readings.len() as u32;
@@ -47,23 +50,31 @@ pub fn recommend(metric: &Metric) -> u32 {
                 sum += percent;
                 count += 1;
             }
+            // A starting pod's usage says nothing about the load.
             Reading::NotReady(_) => {}
             Reading::Missing => missing += 1,
         }
     }
+
     // Comparing sums instead of averages avoids division. With no readings, both are 0.
-    let side = u32::cmp(&sum, &(count * metric.target));
-    if side.is_eq() {
+    let direction = u32::cmp(&sum, &(count * metric.target));
+    if direction.is_eq() {
         return current;
     }
-    if side.is_gt() {
+
+    // Assume whatever argues against the change. Before scaling up, the pods without a usable
+    // reading count as idle. Before scaling down, the missing ones count as 100% busy.
+    if direction.is_gt() {
         count = current;
     } else {
         sum += 100 * missing;
         count += missing;
     }
-    let on_target = count * metric.target;
-    if sum.abs_diff(on_target) * 10 <= on_target || sum.cmp(&on_target) != side {
+
+    // Don't scale for a small deviation, or if those assumptions have reversed the direction.
+    let target_sum = count * metric.target;
+    let within_tolerance = sum.abs_diff(target_sum) * 100 <= target_sum * TOLERANCE_PERCENT;
+    if within_tolerance || sum.cmp(&target_sum) != direction {
         return current;
     }
     sum.div_ceil(metric.target)
@@ -74,14 +85,14 @@ pub fn recommend(metric: &Metric) -> u32 {
 struct History(Vec<(Secs, u32)>);
 
 impl History {
-    fn note(&mut self, now: Secs, number: u32) {
-        self.0.push((now, number));
+    fn record(&mut self, now: Secs, value: u32) {
+        self.0.push((now, value));
     }
 
     /// Returns the values that are less than `span` old and discards the rest.
     fn recent(&mut self, now: Secs, span: Secs) -> impl Iterator<Item = u32> {
         self.0.retain(|&(at, _)| now - at < span);
-        self.0.iter().map(|&(_, number)| number)
+        self.0.iter().map(|&(_, value)| value)
     }
 }
 
@@ -105,26 +116,27 @@ impl Hpa {
     /// Returns the number of pods to run as of `now`. There is at least one metric.
     pub fn desired(&mut self, now: Secs, current: u32, metrics: &[Metric]) -> u32 {
         let spec = self.spec;
-        let wish = metrics.iter().map(recommend).max().unwrap_or(current);
-        let highest = self
-            .recommended
-            .recent(now, spec.window)
-            .fold(wish, u32::max);
-        let goal = if wish >= current {
-            wish
-        } else {
-            highest.min(current)
-        };
+        let recommendation = metrics.iter().map(recommend).max().unwrap_or(current);
 
+        // Scale up at once, but scale down only as far as the whole stabilization window agrees, so
+        // that a brief lull doesn't remove pods.
+        let window = self.recommended.recent(now, spec.window);
+        let scale_down_floor = window.max().unwrap_or(0).min(current);
+        let goal = recommendation.max(scale_down_floor);
+
+        // The policy limits all the calls in a period together, so subtract what they have used.
         let added: u32 = self.added.recent(now, spec.up.period).sum();
         let removed: u32 = self.removed.recent(now, spec.down.period).sum();
-        let most = current.saturating_add(spec.up.pods - added);
-        let least = current.saturating_sub(spec.down.pods - removed);
-        let result = goal.clamp(least, most).clamp(spec.min, spec.max);
+        let upper_limit = current.saturating_add(spec.up.pods - added);
+        let lower_limit = current.saturating_sub(spec.down.pods - removed);
+        let result = goal
+            .clamp(lower_limit, upper_limit)
+            .clamp(spec.min, spec.max);
 
-        self.recommended.note(now, wish);
-        self.added.note(now, result.saturating_sub(current));
-        self.removed.note(now, current.saturating_sub(result));
+        // Record the recommendation, not the result, which the limits may have changed.
+        self.recommended.record(now, recommendation);
+        self.added.record(now, result.saturating_sub(current));
+        self.removed.record(now, current.saturating_sub(result));
         result
     }
 }

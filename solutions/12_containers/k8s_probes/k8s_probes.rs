@@ -48,8 +48,12 @@ struct Worker {
 
 impl Worker {
     fn record(&mut self, sent: Millis, outcome: Outcome, now: Millis) {
+        // Count the period from the send time, so that slow responses don't stretch the schedule.
         self.due = sent + self.probe.period;
-        if outcome == Outcome::Success && now - sent <= self.probe.timeout {
+
+        // The thresholds count consecutive results, so each result ends the opposite streak.
+        let on_time = now - sent <= self.probe.timeout;
+        if outcome == Outcome::Success && on_time {
             self.successes += 1;
             self.failures = 0;
         } else {
@@ -93,12 +97,15 @@ impl ProbeManager {
 
     /// Returns the next probe to send and when it is due.
     pub fn next_due(&self) -> Option<(Millis, ProbeKind)> {
-        let due = |worker: &Option<Worker>, kind| Some((worker.as_ref()?.due, kind));
-        let others = [
-            due(&self.liveness, ProbeKind::Liveness),
-            due(&self.readiness, ProbeKind::Readiness),
-        ];
-        due(&self.startup, ProbeKind::Startup).or(others.into_iter().flatten().min())
+        // Holding back the other probes keeps liveness from killing a container that starts slowly.
+        if let Some(startup) = &self.startup {
+            return Some((startup.due, ProbeKind::Startup));
+        }
+
+        // On a tie, `min` picks liveness, because it is declared first in `ProbeKind`.
+        let liveness = self.liveness.iter().map(|w| (w.due, ProbeKind::Liveness));
+        let readiness = self.readiness.iter().map(|w| (w.due, ProbeKind::Readiness));
+        liveness.chain(readiness).min()
     }
 
     /// Records the result of a probe that was sent at `sent` and completed at `now`.
@@ -117,11 +124,14 @@ impl ProbeManager {
         let Some(worker) = worker else {
             return Action::KeepRunning;
         };
+
         worker.record(sent, outcome, now);
         let passed = worker.successes >= worker.probe.success_threshold;
         let failed = worker.failures >= worker.probe.failure_threshold;
+
         match kind {
             ProbeKind::Startup | ProbeKind::Liveness if failed => {
+                // The new container starts from scratch, including its startup probe.
                 *self = Self::new(self.probes, now);
                 return Action::Restart;
             }
@@ -131,6 +141,7 @@ impl ProbeManager {
                     other.due = other.due.max(now);
                 }
             }
+            // Readiness only controls traffic. A restart wouldn't fix a slow dependency.
             ProbeKind::Readiness if passed || failed => self.ready = passed,
             _ => {}
         }

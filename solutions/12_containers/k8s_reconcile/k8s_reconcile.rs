@@ -6,6 +6,7 @@ use std::cmp::Reverse;
 /// In seconds, like `now`.
 pub const EXPECTATION_TIMEOUT: u64 = 300;
 
+/// A write, by pod ID, that the cache may not show yet.
 enum Expectation {
     Created(u64),
     Deleted(u64),
@@ -45,9 +46,12 @@ impl Controller {
         now: u64,
         api: &mut dyn Api,
     ) -> Result<(), ApiError> {
-        self.expectations.retain(|(expectation, time)| {
-            !expectation.is_observed(cache) && now - time < EXPECTATION_TIMEOUT
+        // Expectations expire, because the cache can miss a short-lived pod entirely.
+        self.expectations.retain(|(expectation, written_at)| {
+            !expectation.is_observed(cache) && now - written_at < EXPECTATION_TIMEOUT
         });
+
+        // The owner decides, not the labels, because another set's pods may match the selector too.
         let mut pods = Vec::new();
         for pod in cache.iter().filter(|pod| is_active(pod)) {
             if pod.owner.is_none() && selects(set, pod) {
@@ -57,14 +61,22 @@ impl Controller {
                 pods.push(pod);
             }
         }
+
+        // While the cache lags behind our own writes, the count is wrong, and acting on it would
+        // create or delete too many pods.
         if self.expectations.is_empty() {
             for _ in pods.len()..set.replicas {
                 let id = api.create_pod(set)?;
                 self.expectations.push((Expectation::Created(id), now));
             }
+
+            // Delete the least useful pods first. `false` sorts before `true`, so the order is
+            // pending, not ready and ready, with the newest first in each group.
             pods.sort_by_key(|pod| (pod.phase != Phase::Pending, pod.ready, Reverse(pod.id)));
-            for pod in &pods[..pods.len().saturating_sub(set.replicas)] {
+            let surplus = pods.len().saturating_sub(set.replicas);
+            for pod in &pods[..surplus] {
                 match api.delete_pod(pod.id) {
+                    // A pod that is already gone is the result that we wanted.
                     Ok(()) | Err(ApiError::NotFound) => {
                         self.expectations.push((Expectation::Deleted(pod.id), now))
                     }
@@ -72,10 +84,13 @@ impl Controller {
                 }
             }
         }
+
         let status = Status {
             replicas: pods.len(),
             ready_replicas: pods.iter().filter(|pod| pod.ready).count(),
         };
+
+        // Every write causes a watch event, so a needless one could trigger reconciles forever.
         if status != set.status {
             api.update_status(set, status)?;
         }
