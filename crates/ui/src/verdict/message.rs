@@ -212,8 +212,13 @@ fn rank_by_distance(rows: &mut [Row], input_rows: usize) {
     let (mut anchors, mut others): (Vec<usize>, Vec<usize>) =
         (0..rows.len()).partition(|&index| rows[index].rank.tier == Tier::Cause);
     let mut cause_rows = anchors.len();
-    anchors.extend([0, rows.len()]);
-    others.sort_by_key(|&index| anchors.iter().map(|it| it.abs_diff(index)).min());
+    anchors.push(rows.len());
+    others.sort_by_key(|&index| {
+        // The steps just before a comparison explain it better than the first ones do.
+        let from_start = if index < input_rows { 4 * index } else { index };
+        let distances = anchors.iter().map(|it| it.abs_diff(index));
+        distances.fold(from_start, usize::min)
+    });
 
     let mut depth = 0;
     for index in others {
