@@ -331,7 +331,7 @@ fn a_roadmap_includes_its_beside_sections() {
     assert_output(
         project.run(&["list", "roadmap=custom"]),
         0,
-        &["second", "1 exercise,"],
+        &["second", "0 of 1 step done"],
     );
 }
 

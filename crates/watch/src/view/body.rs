@@ -101,7 +101,7 @@ fn main_lines(session: &Session, rows: usize) -> Vec<String> {
 fn error_and_statement(session: &Session, rows: usize) -> Vec<String> {
     let mut lines = with_verdict(session, Vec::new(), rows);
     if session.is_extra(session.item()) {
-        let way_back = "You can skip this exercise. Press n to return to your roadmap.";
+        let way_back = "Press i for the whole task, or n to return to your roadmap.";
         lines.extend(notice::full_width(session, &Notice::info(way_back)));
     }
 
