@@ -5,21 +5,22 @@ use stats::{Verdict, Window, two_sided_p};
 const MIN_REQUESTS: u64 = 5000;
 const MIN_LATENCY_SAMPLES: usize = 100;
 const MIN_STAGE_SECONDS: u64 = 300;
+const ROLLED_BACK: u8 = 0;
 
 /// Returns U and the two-sided p-value.
 pub fn mann_whitney(a: &[f64], b: &[f64]) -> (f64, f64) {
     // Sort both samples together. The flag marks the values that came from `a`.
-    let mut all: Vec<_> = a
+    let mut combined: Vec<_> = a
         .iter()
         .map(|&x| (x, true))
         .chain(b.iter().map(|&x| (x, false)))
         .collect();
-    all.sort_by(|x, y| x.0.total_cmp(&y.0));
+    combined.sort_by(|x, y| x.0.total_cmp(&y.0));
 
     let mut u = 0.0;
     let mut tie_correction = 0.0;
     let mut b_below = 0.0;
-    for group in all.chunk_by(|x, y| x.0 == y.0) {
+    for group in combined.chunk_by(|x, y| x.0 == y.0) {
         let size = group.len() as f64;
         let from_a = group.iter().filter(|(_, is_a)| *is_a).count() as f64;
         let from_b = size - from_a;
@@ -31,23 +32,23 @@ pub fn mann_whitney(a: &[f64], b: &[f64]) -> (f64, f64) {
     }
 
     // If all values are equal, the variance is 0 and there is no evidence of a difference.
-    if all[0].0 == all[all.len() - 1].0 {
+    if combined[0].0 == combined[combined.len() - 1].0 {
         return (u, 1.0);
     }
 
     // U is approximately normal around `pairs / 2`. The 0.5 is the continuity correction.
     let pairs = a.len() as f64 * b.len() as f64;
-    let total = all.len() as f64;
+    let total = combined.len() as f64;
     let variance = pairs / 12.0 * (total + 1.0 - tie_correction / (total * (total - 1.0)));
     let z = ((u - pairs / 2.0).abs() - 0.5).max(0.0) / variance.sqrt();
     (u, two_sided_p(z))
 }
 
 pub fn judge(baseline: &Window, canary: &Window, alpha: f64) -> Verdict {
-    if [baseline, canary]
-        .iter()
-        .any(|w| w.requests < MIN_REQUESTS || w.latencies.len() < MIN_LATENCY_SAMPLES)
-    {
+    let is_too_small = |window: &Window| {
+        window.requests < MIN_REQUESTS || window.latencies.len() < MIN_LATENCY_SAMPLES
+    };
+    if is_too_small(baseline) || is_too_small(canary) {
         return Verdict::Inconclusive;
     }
 
@@ -76,6 +77,7 @@ pub fn judge(baseline: &Window, canary: &Window, alpha: f64) -> Verdict {
 const ALPHA: f64 = 0.02 / 8.0;
 
 pub struct Rollout {
+    /// The percentage of traffic that the canary receives.
     share: u8,
     stage_start: u64,
     /// The current stage's data for the baseline and for the canary.
@@ -94,12 +96,13 @@ impl Rollout {
 
     /// Takes what both groups served since the last call, and returns the canary's new share.
     pub fn tick(&mut self, now: u64, baseline: &Window, canary: &Window) -> u8 {
-        let next = match self.share {
+        let next_share = match self.share {
             1 => 5,
             5 => 25,
             25 => 50,
             50 => 100,
-            last => return last,
+            // A rollback and a full rollout are both final.
+            _ => return self.share,
         };
 
         for (total, window) in self.windows.iter_mut().zip([baseline, canary]) {
@@ -110,12 +113,13 @@ impl Rollout {
 
         // Run the tests once per stage. Peeking at every tick would multiply the false positives.
         if now - self.stage_start >= MIN_STAGE_SECONDS {
-            match judge(&self.windows[0], &self.windows[1], ALPHA) {
+            let [baseline_total, canary_total] = &self.windows;
+            match judge(baseline_total, canary_total, ALPHA) {
                 Verdict::Inconclusive => {}
-                Verdict::Fail => self.share = 0,
+                Verdict::Fail => self.share = ROLLED_BACK,
                 Verdict::Pass => {
                     *self = Self {
-                        share: next,
+                        share: next_share,
                         ..Self::new(now)
                     }
                 }

@@ -41,9 +41,10 @@ pub struct Pipeline {
     running: BTreeSet<Task>,
     passed: BTreeSet<Task>,
     /// The commit for which each stage was last started.
-    last: BTreeMap<Stage, Commit>,
+    last_started: BTreeMap<Stage, Commit>,
     approved: BTreeSet<Commit>,
-    bad: BTreeSet<Commit>,
+    /// The commits that were reported unhealthy, or that a rollback failed to restore.
+    unhealthy: BTreeSet<Commit>,
     oldest_usable: Commit,
     live: Option<Commit>,
     frozen: bool,
@@ -52,15 +53,20 @@ pub struct Pipeline {
 impl Pipeline {
     /// Rebuilds the pipeline from these events. On the first start, the journal is empty.
     pub fn recover(journal: &[Event], world: &mut dyn World) -> Self {
+        // Replay the journal without starting anything, because most of its tasks have finished.
+        // Only those that are still running at the end need a restart.
         let mut pipeline = Self::default();
         for event in journal {
             pipeline.apply(*event);
         }
+
         pipeline.start(pipeline.running.iter().copied(), world);
         pipeline
     }
 
     pub fn handle(&mut self, event: Event, world: &mut dyn World) {
+        // Record first. Otherwise, a crash could leave a task running that `recover` knows nothing
+        // about.
         world.record(event);
         let due = self.apply(event);
         self.start(due, world);
@@ -77,82 +83,100 @@ impl Pipeline {
     fn apply(&mut self, event: Event) -> Vec<Task> {
         let mut due = Vec::new();
         match event {
+            // The first digest is final, so what reaches production is exactly what was tested.
             Event::Built(commit, _) if self.digests.contains_key(&commit) => {}
             Event::Built(commit, digest) => {
                 self.digests.insert(commit, digest);
                 due.push((Stage::Test, commit));
             }
-            Event::Finished(stage, commit, ok) => self.finish(stage, commit, ok),
+            Event::Finished(stage, commit, succeeded) => self.finish(stage, commit, succeeded),
             Event::Approved(commit) => {
                 self.approved.insert(commit);
             }
             Event::Freeze(frozen) => self.frozen = frozen,
             Event::Unhealthy(commit) => {
-                self.bad.insert(commit);
+                self.unhealthy.insert(commit);
             }
+            // Events can be delayed, so an older one must not lower the limit.
             Event::SchemaNeeds(commit) => self.oldest_usable = self.oldest_usable.max(commit),
         }
-        if !self.busy(Stage::Staging) {
-            due.extend(self.forwards(Stage::Staging, self.newest(Stage::Test, |_| true)));
+
+        if !self.is_running(Stage::Staging) {
+            let candidate = self.newest_passed(Stage::Test, |_| true);
+            due.extend(self.task_if_newer(Stage::Staging, candidate));
         }
-        if !self.busy(Stage::Production) && !self.busy(Stage::Rollback) {
-            due.extend(self.rollback().or_else(|| self.release()));
+
+        // A rollback takes priority over a release, and a freeze doesn't stop it.
+        if !self.is_running(Stage::Production) && !self.is_running(Stage::Rollback) {
+            due.extend(self.next_rollback().or_else(|| self.next_release()));
         }
+
         self.running.extend(&due);
-        self.last.extend(due.iter().copied());
+        self.last_started.extend(due.iter().copied());
         due
     }
 
-    fn finish(&mut self, stage: Stage, commit: Commit, ok: bool) {
+    fn finish(&mut self, stage: Stage, commit: Commit, succeeded: bool) {
+        // Ignore a duplicate event.
         if !self.running.remove(&(stage, commit)) {
             return;
         }
-        if ok {
+
+        if succeeded {
             self.passed.insert((stage, commit));
             if matches!(stage, Stage::Production | Stage::Rollback) {
                 self.live = Some(commit);
             }
         } else if stage == Stage::Rollback {
-            self.bad.insert(commit);
+            self.unhealthy.insert(commit);
         }
     }
 
-    fn rollback(&self) -> Option<Task> {
-        if !self.bad.contains(&self.live?) {
+    /// Returns the rollback to start if the live commit is unhealthy.
+    fn next_rollback(&self) -> Option<Task> {
+        let live = self.live?;
+        if !self.unhealthy.contains(&live) {
             return None;
         }
-        Some((
-            Stage::Rollback,
-            self.newest(Stage::Production, |commit| self.usable(commit))?,
-        ))
+
+        // The previous release isn't always safe, because it may be unhealthy too or predate the
+        // schema.
+        let target = self.newest_passed(Stage::Production, |commit| self.is_usable(commit))?;
+        Some((Stage::Rollback, target))
     }
 
-    fn release(&self) -> Option<Task> {
+    /// Returns the production deployment to start, if any.
+    fn next_release(&self) -> Option<Task> {
         if self.frozen {
             return None;
         }
-        let allowed = |commit| self.approved.contains(&commit) && self.usable(commit);
-        self.forwards(Stage::Production, self.newest(Stage::Staging, allowed))
+
+        let allowed = |commit| self.approved.contains(&commit) && self.is_usable(commit);
+        let candidate = self.newest_passed(Stage::Staging, allowed);
+        self.task_if_newer(Stage::Production, candidate)
     }
 
     /// Returns the task, unless the stage has already been started for this commit or a newer one.
-    fn forwards(&self, stage: Stage, commit: Option<Commit>) -> Option<Task> {
-        (commit > self.last.get(&stage).copied()).then_some((stage, commit?))
+    fn task_if_newer(&self, stage: Stage, commit: Option<Commit>) -> Option<Task> {
+        let commit = commit?;
+        let is_newer = Some(&commit) > self.last_started.get(&stage);
+        is_newer.then_some((stage, commit))
     }
 
-    fn newest(&self, passed: Stage, allowed: impl Fn(Commit) -> bool) -> Option<Commit> {
+    /// Returns the newest allowed commit that has passed a stage.
+    fn newest_passed(&self, passed: Stage, allowed: impl Fn(Commit) -> bool) -> Option<Commit> {
         self.passed
             .iter()
             .rfind(|(stage, commit)| *stage == passed && allowed(*commit))
-            .map(|task| task.1)
+            .map(|&(_, commit)| commit)
     }
 
-    fn usable(&self, commit: Commit) -> bool {
-        commit >= self.oldest_usable && !self.bad.contains(&commit)
+    fn is_usable(&self, commit: Commit) -> bool {
+        commit >= self.oldest_usable && !self.unhealthy.contains(&commit)
     }
 
-    fn busy(&self, stage: Stage) -> bool {
-        self.running.iter().any(|task| task.0 == stage)
+    fn is_running(&self, stage: Stage) -> bool {
+        self.running.iter().any(|&(other, _)| other == stage)
     }
 }
 

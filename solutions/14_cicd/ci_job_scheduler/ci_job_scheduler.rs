@@ -5,54 +5,60 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Run {
     jobs: Vec<Job>,
+    /// The indexes of the jobs that each job needs, directly or indirectly.
     ancestors: Vec<BTreeSet<usize>>,
     statuses: Vec<Status>,
     canceled: bool,
 }
 
-/// Computes the ancestors of `job` by depth-first search, or returns a cycle.
-fn visit(
+/// Stores the ancestors of `job` in `ancestors_of` by depth-first search, or returns a cycle.
+/// `path` holds the jobs whose visits are in progress.
+fn find_ancestors(
     job: usize,
     needs: &[Vec<usize>],
     path: &mut Vec<usize>,
-    known: &mut BTreeMap<usize, BTreeSet<usize>>,
+    ancestors_of: &mut BTreeMap<usize, BTreeSet<usize>>,
 ) -> Result<(), Vec<usize>> {
-    if let Some(start) = path.iter().position(|&other| other == job) {
-        return Err(path[start..].to_vec());
+    if let Some(cycle_start) = path.iter().position(|&other| other == job) {
+        // The earlier jobs on the path lead to the cycle but aren't part of it.
+        return Err(path[cycle_start..].to_vec());
     }
-    if !known.contains_key(&job) {
+
+    if !ancestors_of.contains_key(&job) {
         let mut ancestors = BTreeSet::from_iter(needs[job].iter().copied());
         path.push(job);
         for &need in &needs[job] {
-            visit(need, needs, path, known)?;
-            ancestors.extend(&known[&need]);
+            find_ancestors(need, needs, path, ancestors_of)?;
+            ancestors.extend(&ancestors_of[&need]);
         }
         path.pop();
-        known.insert(job, ancestors);
+        ancestors_of.insert(job, ancestors);
     }
     Ok(())
 }
 
 impl Run {
     pub fn new(jobs: &[Job]) -> Result<Run, GraphError> {
-        let index = |name: &String| {
+        let index_of = |name: &String| {
             jobs.iter()
                 .position(|job| job.name == *name)
                 .ok_or_else(|| GraphError::UnknownJob(name.clone()))
         };
         let needs: Vec<Vec<usize>> = jobs
             .iter()
-            .map(|job| job.needs.iter().map(index).collect())
+            .map(|job| job.needs.iter().map(index_of).collect())
             .collect::<Result<_, _>>()?;
-        let mut known = BTreeMap::new();
+
+        let mut ancestors_of = BTreeMap::new();
         for job in 0..jobs.len() {
-            visit(job, &needs, &mut Vec::new(), &mut known).map_err(|cycle| {
+            find_ancestors(job, &needs, &mut Vec::new(), &mut ancestors_of).map_err(|cycle| {
                 GraphError::Cycle(cycle.iter().map(|&i| jobs[i].name.clone()).collect())
             })?;
         }
+
         let mut run = Run {
             jobs: jobs.to_vec(),
-            ancestors: known.into_values().collect(),
+            ancestors: ancestors_of.into_values().collect(),
             statuses: vec![Status::Waiting; jobs.len()],
             canceled: false,
         };
@@ -67,13 +73,14 @@ impl Run {
 
     /// Returns the names of the jobs that this call started.
     pub fn start(&mut self, runners: usize) -> Vec<String> {
-        let busy = self
+        let running = self
             .statuses
             .iter()
             .filter(|&&status| status == Status::Running)
             .count();
         let ready = (0..self.jobs.len()).filter(|&job| self.should_run(job) == Some(true));
-        let started: Vec<_> = ready.take(runners.saturating_sub(busy)).collect();
+        let started: Vec<_> = ready.take(runners.saturating_sub(running)).collect();
+
         for &job in &started {
             self.statuses[job] = Status::Running;
         }
@@ -88,6 +95,7 @@ impl Run {
         let Some(job) = job.filter(|&job| self.statuses[job] == Status::Running) else {
             return;
         };
+
         if passed || self.jobs[job].continue_on_error {
             self.statuses[job] = Status::Succeeded;
         } else {
@@ -117,17 +125,26 @@ impl Run {
         }
     }
 
-    /// Evaluates the condition of a waiting job whose ancestors have all concluded.
+    /// Evaluates a job's condition. Returns `None` unless the job is waiting and all of its
+    /// ancestors have concluded.
     fn should_run(&self, job: usize) -> Option<bool> {
         let mut ancestors = self.ancestors[job].iter().map(|&i| self.statuses[i]);
-        let decidable = ancestors.clone().all(Status::concluded);
-        (self.statuses[job] == Status::Waiting && decidable).then(|| match self.jobs[job].when {
+        // Even an `Always` job waits, so that a cleanup can't run before the work it cleans up.
+        let all_concluded = ancestors.clone().all(Status::concluded);
+        if self.statuses[job] != Status::Waiting || !all_concluded {
+            return None;
+        }
+
+        // A skipped ancestor hasn't succeeded, so a failure stops everything downstream of it.
+        Some(match self.jobs[job].when {
             When::Success => ancestors.all(|status| status == Status::Succeeded),
             When::Failure => ancestors.any(|status| status == Status::Failed),
             When::Always => true,
         })
     }
 
+    /// Skips the jobs whose condition is false. It repeats, because each skip can decide other
+    /// jobs.
     fn skip_jobs(&mut self) {
         while let Some(job) = (0..self.jobs.len()).find(|&job| self.should_run(job) == Some(false))
         {
@@ -137,6 +154,7 @@ impl Run {
 
     fn cancel_jobs(&mut self, selected: impl Fn(&Job) -> bool) {
         for (job, status) in self.jobs.iter().zip(&mut self.statuses) {
+            // An `Always` job survives, so that a cleanup runs even after a cancellation.
             if selected(job) && !status.concluded() && job.when != When::Always {
                 *status = Status::Canceled;
             }
@@ -146,6 +164,7 @@ impl Run {
 
 /// Each entry of `runs` is a concurrency group, such as a branch name, and a run.
 pub fn submit(runs: &mut Vec<(String, Run)>, group: &str, run: Run) {
+    // The new run supersedes the earlier ones in its group.
     for (_, older) in runs.iter_mut().filter(|(other, _)| other == group) {
         older.cancel();
     }

@@ -13,52 +13,61 @@ pub struct Matrix {
 
 /// Returns the jobs of a matrix, in order.
 pub fn expand(matrix: &Matrix) -> Vec<Combination> {
-    let mut original = product(matrix);
-    original.retain(|job| !matrix.exclude.iter().any(|entry| has(job, entry)));
-    let mut jobs = original.clone();
+    // Exclude first, so that an `include` entry can bring a combination back.
+    let mut combinations = product(matrix);
+    combinations.retain(|job| !matrix.exclude.iter().any(|entry| contains_all(job, entry)));
+
+    let mut jobs = combinations.clone();
     for entry in &matrix.include {
-        let mut used = false;
-        // `zip` stops before the jobs that `include` entries appended.
-        for (job, axes) in jobs.iter_mut().zip(&original) {
-            if fits(axes, entry) {
+        let mut matched = false;
+
+        // Match against the original values, because an entry may overwrite what an earlier one
+        // added. `zip` stops before the jobs that `include` entries appended.
+        for (job, original) in jobs.iter_mut().zip(&combinations) {
+            if is_compatible(original, entry) {
                 job.extend(entry);
-                used = true;
+                matched = true;
             }
         }
-        if !used {
+        if !matched {
             jobs.push(entry.clone());
         }
     }
     jobs
 }
 
+/// Returns the Cartesian product of the axes, with the first axis varying slowest.
 fn product(matrix: &Matrix) -> Vec<Combination> {
     if matrix.axes.is_empty() {
+        // The loop below would return one empty combination instead of none.
         return Vec::new();
     }
-    let mut all = vec![Combination::new()];
+
+    let mut combinations = vec![Combination::new()];
     for (name, values) in &matrix.axes {
-        for shorter in std::mem::take(&mut all) {
+        for partial in std::mem::take(&mut combinations) {
             for value in values {
-                let mut longer = shorter.clone();
-                longer.insert(name, value);
-                all.push(longer);
+                let mut extended = partial.clone();
+                extended.insert(name, value);
+                combinations.push(extended);
             }
         }
     }
-    all
+    combinations
 }
 
-fn has(job: &Combination, entry: &Combination) -> bool {
+/// Returns whether a job has every pair of the entry.
+fn contains_all(job: &Combination, entry: &Combination) -> bool {
     entry
         .iter()
         .all(|(name, value)| job.get(name) == Some(value))
 }
 
-fn fits(axes: &Combination, entry: &Combination) -> bool {
+/// Returns whether the entry could be added without changing any of these axis values.
+fn is_compatible(axes: &Combination, entry: &Combination) -> bool {
     entry
         .iter()
-        .all(|(name, value)| axes.get(name).is_none_or(|own| own == value))
+        .all(|(name, value)| axes.get(name).is_none_or(|axis_value| axis_value == value))
 }
 
 #[cfg(test)]
