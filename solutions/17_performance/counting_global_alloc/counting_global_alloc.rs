@@ -23,6 +23,14 @@ thread_local! {
     };
 }
 
+/// The kind of allocator call that changed the number of live bytes.
+#[derive(Clone, Copy, PartialEq)]
+enum Call {
+    Alloc,
+    Realloc,
+    Dealloc,
+}
+
 pub struct Counting<A> {
     inner: A,
     live: AtomicIsize,
@@ -47,12 +55,16 @@ impl<A> Counting<A> {
         self.peak.load(Relaxed)
     }
 
-    fn count(&self, allocations: u64, reallocations: u64, net: isize) {
+    /// Records one call. This must not allocate, or the allocator would call itself forever.
+    fn count(&self, call: Call, net: isize) {
+        // Use one atomic operation for each update. With a separate load and store, another thread
+        // could get in between, and a peak would be lost.
         let live = self.live.fetch_add(net, Relaxed) + net;
         self.peak.fetch_max(live, Relaxed);
-        USAGE.set(USAGE.get().then(Usage {
-            allocations,
-            reallocations,
+
+        USAGE.set(USAGE.get().followed_by(Usage {
+            allocations: u64::from(call == Call::Alloc),
+            reallocations: u64::from(call == Call::Realloc),
             net,
             peak: net.max(0),
         }));
@@ -61,11 +73,12 @@ impl<A> Counting<A> {
 
 impl Usage {
     /// Combines the usage of two consecutive periods.
-    fn then(self, next: Self) -> Self {
+    fn followed_by(self, next: Self) -> Self {
         Self {
             allocations: self.allocations + next.allocations,
             reallocations: self.reallocations + next.reallocations,
             net: self.net + next.net,
+            // The second period's peak is relative to where the first one ended.
             peak: self.peak.max(self.net + next.peak),
         }
     }
@@ -76,7 +89,7 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for Counting<A> {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         let block = unsafe { self.inner.alloc(layout) };
         if !block.is_null() {
-            self.count(1, 0, layout.size() as isize);
+            self.count(Call::Alloc, layout.size() as isize);
         }
         block
     }
@@ -84,21 +97,22 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for Counting<A> {
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
         let block = unsafe { self.inner.alloc_zeroed(layout) };
         if !block.is_null() {
-            self.count(1, 0, layout.size() as isize);
+            self.count(Call::Alloc, layout.size() as isize);
         }
         block
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
-        self.count(0, 0, -(layout.size() as isize));
+        self.count(Call::Dealloc, -(layout.size() as isize));
         unsafe { self.inner.dealloc(block, layout) }
     }
 
     /// `layout` holds the old size.
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, new_size: usize) -> *mut u8 {
         let moved = unsafe { self.inner.realloc(block, layout, new_size) };
+        // If this fails, the old block is still live, so nothing has changed.
         if !moved.is_null() {
-            self.count(0, 1, new_size as isize - layout.size() as isize);
+            self.count(Call::Realloc, new_size as isize - layout.size() as isize);
         }
         moved
     }
@@ -106,10 +120,13 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for Counting<A> {
 
 /// `work` does not panic.
 pub fn measure<R>(work: impl FnOnce() -> R) -> (R, Usage) {
+    // Start from zero, so that an earlier peak doesn't count.
     let before = USAGE.take();
     let result = work();
     let during = USAGE.get();
-    USAGE.set(before.then(during));
+
+    // Add the earlier usage back, so that an enclosing `measure` sees everything.
+    USAGE.set(before.followed_by(during));
     (result, during)
 }
 
