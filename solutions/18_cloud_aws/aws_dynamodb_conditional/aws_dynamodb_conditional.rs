@@ -127,6 +127,7 @@ impl Parser<'_> {
         // `get(word)?` fails on an invalid operand, and yields `None` for a missing attribute.
         let get = |word| operand(word, self.item, self.values);
         let check = |a, operator, b| compare(get(a)?, operator, get(b)?);
+        // Each arm yields its result and the number of tokens in its pattern.
         let (result, tokens_used) = match *self.rest {
             ["attribute_exists", "(", a, ")", ..] => (get(a)?.is_some(), 4),
             ["attribute_not_exists", "(", a, ")", ..] => (get(a)?.is_none(), 4),
@@ -143,6 +144,7 @@ impl Parser<'_> {
     }
 }
 
+/// Returns `None` for an unknown operator.
 fn compare(a: Option<&Value>, operator: &str, b: Option<&Value>) -> Option<bool> {
     let accepts = match operator {
         "=" => Ordering::is_eq,
@@ -211,30 +213,36 @@ impl Table {
         // succeeded.
         self.tokens
             .retain(|_, (at, _)| now - *at < TOKEN_TTL_SECONDS);
-        if let Some((_, first)) = token.and_then(|token| self.tokens.get(token)) {
-            return (first == updates).then_some(()).ok_or(Refused::Mismatch);
+        if let Some((_, original)) = token.and_then(|token| self.tokens.get(token)) {
+            return if original == updates {
+                Ok(())
+            } else {
+                Err(Refused::Mismatch)
+            };
         }
 
         // Stage all writes without touching the table, so that any failure leaves it unchanged.
         let mut writes = BTreeMap::new();
-        let mut reasons = Vec::new();
+        let mut condition_results = Vec::new();
         let empty = Item::new();
         for update in updates {
             let old = self.items.get(&update.key).unwrap_or(&empty);
-            reasons.push(match &update.condition {
+            condition_results.push(match &update.condition {
                 Some(text) => holds(text, old, &update.values).ok_or(Refused::Invalid)?,
                 None => true,
             });
 
             let new = updated(old, &update.actions);
+
+            // Two updates must not have the same key.
             if writes.insert(update.key.clone(), new).is_some() {
                 return Err(Refused::Invalid);
             }
         }
 
         // A false condition takes precedence over an invalid action.
-        if reasons.contains(&false) {
-            return Err(Refused::Cancelled(reasons));
+        if condition_results.contains(&false) {
+            return Err(Refused::Cancelled(condition_results));
         }
         let writes: Option<Vec<_>> = writes
             .into_iter()
