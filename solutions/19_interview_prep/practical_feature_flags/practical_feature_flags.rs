@@ -1,5 +1,6 @@
 use std::collections::{HashMap, HashSet};
 
+/// A part of a flag that can be edited, merged and reverted independently of the others.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Setting {
     Default,
@@ -9,6 +10,7 @@ enum Setting {
 
 #[derive(Clone, Debug, PartialEq)]
 enum Value {
+    /// The user has no override.
     Absent,
     Switch(bool),
     Rules(Vec<(String, bool)>),
@@ -23,7 +25,8 @@ fn rules_value(rules: &[(&str, bool)]) -> Value {
 
 #[derive(Debug)]
 struct Flag {
-    /// What each version changed. Version 1 is at index 0.
+    /// What each version changed. Version 1 is at index 0. Merging and reverting both need earlier
+    /// values, so this history is the only state.
     log: Vec<Values>,
 }
 
@@ -32,22 +35,24 @@ impl Flag {
         self.log.len() as u64
     }
 
-    fn at(&self, version: u64, setting: &Setting) -> &Value {
+    /// Returns a setting's value as of a version.
+    fn value_at(&self, version: u64, setting: &Setting) -> &Value {
         let mut newest_first = self.log[..version as usize].iter().rev();
         let value = newest_first.find_map(|changes| changes.get(setting));
         value.unwrap_or(&Value::Absent)
     }
 
     fn current(&self, setting: &Setting) -> &Value {
-        self.at(self.version(), setting)
+        self.value_at(self.version(), setting)
     }
 
+    /// Returns the latest version that changed a setting.
     fn last_change(&self, setting: &Setting) -> Option<u64> {
-        let i = self
+        let index = self
             .log
             .iter()
             .rposition(|changes| changes.contains_key(setting))?;
-        Some(i as u64 + 1)
+        Some(index as u64 + 1)
     }
 
     /// Adds a version with the values that are new, if there are any.
@@ -80,6 +85,7 @@ impl Flags {
         if self.flags.contains_key(flag) {
             return false;
         }
+
         let log = vec![Values::from([
             (Setting::Default, Value::Switch(default)),
             (Setting::Rules, rules_value(&[])),
@@ -101,8 +107,11 @@ impl Flags {
     }
 
     pub fn is_on(&self, flag: &str, user: &str) -> bool {
-        let flag = self.flags.get(flag);
-        flag.is_some_and(|flag| self.decide(flag, user).1)
+        let Some(flag) = self.flags.get(flag) else {
+            return false;
+        };
+        let (_, on) = self.decide(flag, user);
+        on
     }
 
     pub fn set_rules(&mut self, flag: &str, rules: &[(&str, bool)]) -> bool {
@@ -118,9 +127,12 @@ impl Flags {
     }
 
     pub fn include(&mut self, segment: &str, other: &str) -> bool {
+        // If `other` already leads to `segment`, through any number of levels, this would be a
+        // cycle.
         if self.reachable(other).contains(segment) {
             return false;
         }
+
         self.segment(segment).includes.insert(other.to_string());
         true
     }
@@ -143,6 +155,7 @@ impl Flags {
         if !(1..=flag.version()).contains(&base) {
             return false;
         }
+
         // Whatever the form leaves out is absent.
         let known = flag.log.iter().flat_map(Values::keys);
         let mut edits: Values = known
@@ -153,13 +166,21 @@ impl Flags {
         for &(user, on) in overrides {
             edits.insert(Setting::Override(user.to_string()), Value::Switch(on));
         }
-        edits.retain(|setting, value| value != flag.at(base, setting));
+
+        // This is a three-way merge. Only what differs from `base` is an edit, so the form's
+        // untouched values can't overwrite someone else's changes.
+        edits.retain(|setting, value| value != flag.value_at(base, setting));
+
+        // An edit conflicts if someone else has changed the setting, unless both made the same
+        // change.
         for (setting, value) in &edits {
             let current = flag.current(setting);
-            if current != value && current != flag.at(base, setting) {
+            let changed_since_base = current != flag.value_at(base, setting);
+            if changed_since_base && current != value {
                 return false;
             }
         }
+
         flag.commit(edits);
         true
     }
@@ -174,13 +195,17 @@ impl Flags {
         let Some(flag) = self.flags.get_mut(flag) else {
             return 0;
         };
+
+        // Version 1 created the flag, so it has no earlier values to restore.
         if !(2..=flag.version()).contains(&version) {
             return 0;
         }
+
+        // Leave alone any setting that a later version changed, even back to the same value.
         let restored: Values = flag.log[version as usize - 1]
             .keys()
             .filter(|setting| flag.last_change(setting) == Some(version))
-            .map(|setting| (setting.clone(), flag.at(version - 1, setting).clone()))
+            .map(|setting| (setting.clone(), flag.value_at(version - 1, setting).clone()))
             .collect();
         let count = restored.len();
         flag.commit(restored);
@@ -197,15 +222,18 @@ impl Flags {
 
     /// Returns the setting that decides the result for a user, and that result.
     fn decide(&self, flag: &Flag, user: &str) -> (Setting, bool) {
-        let own = Setting::Override(user.to_string());
-        if let Value::Switch(on) = flag.current(&own) {
-            return (own, *on);
+        let user_override = Setting::Override(user.to_string());
+        if let Value::Switch(on) = flag.current(&user_override) {
+            return (user_override, *on);
         }
+
+        // Look the members up now rather than when the rules are set, because segments change.
         if let Value::Rules(rules) = flag.current(&Setting::Rules)
             && let Some((_, on)) = rules.iter().find(|(name, _)| self.is_member(name, user))
         {
             return (Setting::Rules, *on);
         }
+
         let on = *flag.current(&Setting::Default) == Value::Switch(true);
         (Setting::Default, on)
     }
@@ -223,7 +251,8 @@ impl Flags {
 
     /// Returns a segment and all the segments that it includes, directly or indirectly.
     fn reachable<'a>(&'a self, segment: &'a str) -> HashSet<&'a str> {
-        let (mut seen, mut stack) = (HashSet::new(), vec![segment]);
+        let mut seen = HashSet::new();
+        let mut stack = vec![segment];
         while let Some(name) = stack.pop() {
             if seen.insert(name)
                 && let Some(found) = self.segments.get(name)

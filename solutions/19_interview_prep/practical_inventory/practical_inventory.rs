@@ -1,10 +1,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
+const DEFAULT_WAREHOUSE: &str = "main";
+
 /// Quantities by SKU.
 type Items = BTreeMap<String, u64>;
 /// Quantities by warehouse and SKU.
 type Units = BTreeMap<(String, String), u64>;
 
+/// Returns the key for a SKU's units in one warehouse.
 fn place(warehouse: &str, sku: &str) -> (String, String) {
     (warehouse.to_string(), sku.to_string())
 }
@@ -12,8 +15,11 @@ fn place(warehouse: &str, sku: &str) -> (String, String) {
 #[derive(Debug)]
 struct Order {
     id: String,
+    /// What was ordered, which is needed again to reallocate the order.
     items: Items,
+    /// Where those items are reserved.
     units: Units,
+    /// When an unconfirmed hold expires, or `None` for a confirmed order.
     deadline: Option<u64>,
 }
 
@@ -32,7 +38,7 @@ impl Inventory {
     }
 
     pub fn add_stock(&mut self, sku: &str, quantity: u64) {
-        self.add_stock_at("main", sku, quantity);
+        self.add_stock_at(DEFAULT_WAREHOUSE, sku, quantity);
     }
 
     pub fn available(&self, sku: &str) -> u64 {
@@ -48,6 +54,8 @@ impl Inventory {
         let Some(i) = self.find(order) else {
             return false;
         };
+
+        // Availability is derived from the open orders, so removing one releases its units.
         self.orders.remove(i);
         true
     }
@@ -56,9 +64,11 @@ impl Inventory {
         let Some(i) = self.find(order) else {
             return false;
         };
-        if self.orders[i].deadline.is_some() {
+        let is_unconfirmed = self.orders[i].deadline.is_some();
+        if is_unconfirmed {
             return false;
         }
+
         for (place, quantity) in self.orders.remove(i).units {
             *self.on_hand.entry(place).or_default() -= quantity;
         }
@@ -95,13 +105,18 @@ impl Inventory {
         let Some(deadline) = &mut self.orders[i].deadline else {
             return false;
         };
+
+        // An extension never shortens a hold.
         *deadline = (self.now + seconds).max(*deadline);
         true
     }
 
     pub fn confirm(&mut self, order: &str) -> bool {
-        self.find(order)
-            .is_some_and(|i| self.orders[i].deadline.take().is_some())
+        let Some(i) = self.find(order) else {
+            return false;
+        };
+        let old_deadline = self.orders[i].deadline.take();
+        old_deadline.is_some()
     }
 
     pub fn advance_to(&mut self, now: u64) {
@@ -113,11 +128,15 @@ impl Inventory {
     pub fn recount(&mut self, warehouse: &str, sku: &str, count: u64) -> Vec<String> {
         let place = place(warehouse, sku);
         self.on_hand.insert(place.clone(), count);
+
         let mut affected: Vec<usize> = (0..self.orders.len())
             .filter(|&i| self.orders[i].units.contains_key(&place))
             .collect();
-        // The sort is stable, so the newest hold ends up last.
+        // Orders are displaced from the end of this list. Holds sort after confirmed orders, and
+        // the sort is stable, so the newest hold goes first.
         affected.sort_by_key(|&i| self.orders[i].deadline.is_some());
+
+        // A displaced order stays in `orders` without units, so it keeps its age and its deadline.
         let mut displaced = Vec::new();
         while self.reserved(&place) > count
             && let Some(i) = affected.pop()
@@ -125,6 +144,8 @@ impl Inventory {
             self.orders[i].units.clear();
             displaced.push(i);
         }
+
+        // In reverse, the orders that were displaced last get the first pick of what is left.
         let mut canceled = Vec::new();
         for i in displaced.into_iter().rev() {
             match self.allocate(&self.orders[i].items) {
@@ -132,6 +153,7 @@ impl Inventory {
                 None => canceled.push(self.orders[i].id.clone()),
             }
         }
+
         self.orders.retain(|order| !canceled.contains(&order.id));
         canceled.sort();
         canceled
@@ -152,14 +174,18 @@ impl Inventory {
         orders.filter_map(|order| order.units.get(place)).sum()
     }
 
+    /// Reserves all of an order's items, or nothing.
     fn open(&mut self, id: &str, pairs: &[(&str, u64)], deadline: Option<u64>) -> bool {
         if self.find(id).is_some() {
             return false;
         }
+
+        // A SKU can be listed more than once, so add up its quantities before checking the stock.
         let mut items = Items::new();
         for &(sku, quantity) in pairs {
             *items.entry(sku.to_string()).or_default() += quantity;
         }
+
         let Some(units) = self.allocate(&items) else {
             return false;
         };
@@ -175,12 +201,15 @@ impl Inventory {
     /// Chooses the units for an order without changing anything.
     fn allocate(&self, items: &Items) -> Option<Units> {
         let warehouses = self.warehouses();
+
+        // Prefer a single warehouse, and split the order only if none has enough.
         warehouses
             .iter()
             .find_map(|warehouse| self.allocate_from(&[warehouse], items))
             .or_else(|| self.allocate_from(&warehouses, items))
     }
 
+    /// Takes each SKU from these warehouses in order. Returns `None` if they don't have enough.
     fn allocate_from(&self, warehouses: &[&str], items: &Items) -> Option<Units> {
         let mut units = Units::new();
         for (sku, &quantity) in items {

@@ -1,8 +1,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-const TIMEOUT: u64 = 60;
-const RETRY_DELAYS: [u64; 2] = [10, 20];
+const ATTEMPT_TIMEOUT_SECS: u64 = 60;
+/// The delay after each failure. A job that fails once more has failed for good.
+const RETRY_DELAYS_SECS: [u64; 2] = [10, 20];
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum State {
@@ -26,6 +27,7 @@ struct Job {
     needs: BTreeSet<usize>,
     state: State,
     failures: usize,
+    /// Kept apart from `priority`, because a boost can be lowered and ends with its job.
     boost: Option<i64>,
 }
 
@@ -52,10 +54,12 @@ impl Scheduler {
     }
 
     pub fn start_next(&mut self) -> Option<String> {
+        // A lower index means an earlier submission, which wins a tie.
         let i = (0..self.jobs.len())
             .filter(|&i| self.status(&self.jobs[i].id) == Some("queued"))
             .max_by_key(|&i| (self.priority(i), Reverse(i)))?;
-        let deadline = self.now + TIMEOUT;
+
+        let deadline = self.now + ATTEMPT_TIMEOUT_SECS;
         self.jobs[i].state = State::Running { deadline };
         Some(self.jobs[i].id.clone())
     }
@@ -93,9 +97,12 @@ impl Scheduler {
         if self.find(job).is_some() {
             return false;
         }
+
+        // Each dependency already knows all of its own, so no graph search is needed.
         let mut all_needs = BTreeSet::new();
         for need in needs {
             match self.find(need) {
+                // This job could never run.
                 None | Some((_, State::Canceled | State::Failed)) => return false,
                 Some((i, _)) => {
                     all_needs.insert(i);
@@ -103,6 +110,7 @@ impl Scheduler {
                 }
             }
         }
+
         self.jobs.push(Job {
             id: job.to_string(),
             priority,
@@ -141,6 +149,8 @@ impl Scheduler {
             if let State::Running { deadline } = self.jobs[i].state
                 && deadline <= now
             {
+                // The attempt failed at its deadline, even if the clock has jumped past it, so the
+                // retry delay counts from then.
                 self.fail_at(i, deadline);
             }
         }
@@ -168,18 +178,21 @@ impl Scheduler {
         (!self.jobs[i].is_finished()).then_some(i)
     }
 
+    /// Returns a job's effective priority. Deriving it from the unfinished jobs each time means
+    /// that nothing has to be undone when a boost ends.
     fn priority(&self, i: usize) -> i64 {
         let dependents = self.jobs.iter().filter(|job| job.needs.contains(&i));
-        dependents
+        let boosts = dependents
             .chain([&self.jobs[i]])
             .filter(|job| !job.is_finished())
-            .filter_map(|job| job.boost)
-            .fold(self.jobs[i].priority, i64::max)
+            .filter_map(|job| job.boost);
+        boosts.fold(self.jobs[i].priority, i64::max)
     }
 
+    /// Records a failed attempt, and schedules a retry if the job has one left.
     fn fail_at(&mut self, i: usize, time: u64) {
         let job = &mut self.jobs[i];
-        if let Some(delay) = RETRY_DELAYS.get(job.failures) {
+        if let Some(delay) = RETRY_DELAYS_SECS.get(job.failures) {
             let retry_at = time + delay;
             job.state = State::Waiting { retry_at };
             job.failures += 1;

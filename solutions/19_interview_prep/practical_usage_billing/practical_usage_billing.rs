@@ -1,7 +1,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashMap};
 
-const DAYS: u64 = 30;
+const DAYS_PER_PERIOD: u64 = 30;
 
 #[derive(Debug)]
 struct Plan {
@@ -20,6 +20,7 @@ struct Tier {
 struct Event {
     day: u64,
     units: u64,
+    /// A voided event is kept, so that a late duplicate of it is still rejected.
     is_void: bool,
 }
 
@@ -34,6 +35,7 @@ struct Invoice {
 struct Customer {
     /// The plan that starts on each of these days.
     changes: BTreeMap<u64, String>,
+    /// The raw events by ID. Totals are derived on demand, because plans can change retroactively.
     events: HashMap<String, Event>,
     invoices: Vec<Invoice>,
 }
@@ -41,12 +43,13 @@ struct Customer {
 impl Customer {
     fn plan_on(&self, day: u64) -> &str {
         let latest = self.changes.range(..=day).next_back();
-        latest.expect("every customer has a plan from day 0").1
+        let (_, plan) = latest.expect("every customer has a plan from day 0");
+        plan
     }
 
     fn days_by_plan(&self, period: u64) -> HashMap<&str, u64> {
         let mut days = HashMap::new();
-        for day in period * DAYS..(period + 1) * DAYS {
+        for day in period * DAYS_PER_PERIOD..(period + 1) * DAYS_PER_PERIOD {
             *days.entry(self.plan_on(day)).or_default() += 1;
         }
         days
@@ -55,7 +58,7 @@ impl Customer {
     fn units_by_plan(&self, period: u64) -> HashMap<&str, u64> {
         let mut units = HashMap::new();
         for event in self.events.values() {
-            if event.day / DAYS == period && !event.is_void {
+            if event.day / DAYS_PER_PERIOD == period && !event.is_void {
                 *units.entry(self.plan_on(event.day)).or_default() += event.units;
             }
         }
@@ -99,9 +102,12 @@ impl Billing {
         let Some(account) = self.customers.get_mut(customer) else {
             return false;
         };
+
+        // Events can arrive more than once, and must be billed only once.
         if account.events.contains_key(event) {
             return false;
         }
+
         let usage = Event {
             day,
             units,
@@ -114,8 +120,10 @@ impl Billing {
     pub fn amount(&self, customer: &str, period: u64) -> Option<u64> {
         let mut cents = 0;
         for (plan, days) in self.customers.get(customer)?.days_by_plan(period) {
-            cents += self.plans[plan].fee * days / DAYS;
+            // Prorate in integers, and multiply first so that the fee is rounded only once.
+            cents += self.plans[plan].fee * days / DAYS_PER_PERIOD;
         }
+
         for (price, units) in self.breakdown(customer, period) {
             cents += price * units;
         }
@@ -139,16 +147,22 @@ impl Billing {
         let Some(account) = self.customers.get(customer) else {
             return Vec::new();
         };
+
+        // An invoiced period keeps the price list that it was invoiced with.
         let mut tiers: Vec<&Tier> = self.tiers.iter().collect();
         if let Some(invoice) = account.invoices.get(period as usize) {
             tiers.truncate(invoice.tier_count);
         }
         tiers.sort_by_key(|tier| Reverse(tier.above));
+
         let days = account.days_by_plan(period);
         let mut by_price = BTreeMap::new();
+
+        // Starting at the highest tier, each one takes the units above its prorated threshold. The
+        // rest have the plan's own price.
         for (plan, mut units) in account.units_by_plan(period) {
             for tier in tiers.iter().filter(|tier| tier.plan == plan) {
-                let threshold = tier.above * days[plan] / DAYS;
+                let threshold = tier.above * days[plan] / DAYS_PER_PERIOD;
                 if units > threshold {
                     *by_price.entry(tier.unit_price).or_default() += units - threshold;
                     units = threshold;
@@ -178,11 +192,15 @@ impl Billing {
     pub fn invoice(&mut self, customer: &str) -> Option<(u64, u64)> {
         let invoices = &self.customers.get(customer)?.invoices;
         let period = invoices.len() as u64;
+
+        // Compare everything owed with everything billed. That settles corrections to old periods
+        // and carries unused credit forward, without changing an invoice.
         let owed: u64 = (0..=period)
-            .filter_map(|each| self.amount(customer, each))
+            .filter_map(|period| self.amount(customer, period))
             .sum();
         let billed: u64 = invoices.iter().map(|invoice| invoice.due).sum();
         let due = owed.saturating_sub(billed);
+
         let tier_count = self.tiers.len();
         let account = self.customers.get_mut(customer)?;
         account.invoices.push(Invoice { due, tier_count });
