@@ -33,6 +33,9 @@ impl<'a, K> Iterator for PreOrder<'a, K> {
 
     fn next(&mut self) -> Option<&'a K> {
         let node = &self.tree.nodes[self.stack.pop()?];
+
+        // A stack is last in, first out, so push the right child first to visit the left one first.
+        // Extending with `None` pushes nothing.
         self.stack.extend(node.right);
         self.stack.extend(node.left);
         Some(&node.key)
@@ -44,12 +47,12 @@ impl<'a, K> Iterator for PreOrder<'a, K> {
 
 impl<K> Tree<K> {
     pub fn in_order(&self) -> InOrder<'_, K> {
-        let mut walk = InOrder {
+        let mut traversal = InOrder {
             tree: self,
             stack: vec![],
         };
-        walk.descend(self.root);
-        walk
+        traversal.descend(self.root);
+        traversal
     }
 }
 
@@ -62,10 +65,10 @@ pub struct InOrder<'a, K> {
 
 impl<K> InOrder<'_, K> {
     /// Descends to the leftmost node of a subtree.
-    fn descend(&mut self, mut at: Option<usize>) {
-        while let Some(id) = at {
+    fn descend(&mut self, mut current: Option<usize>) {
+        while let Some(id) = current {
             self.stack.push(id);
-            at = self.tree.nodes[id].left;
+            current = self.tree.nodes[id].left;
         }
     }
 }
@@ -75,6 +78,8 @@ impl<'a, K> Iterator for InOrder<'a, K> {
 
     fn next(&mut self) -> Option<&'a K> {
         let node = &self.tree.nodes[self.stack.pop()?];
+
+        // The left subtree is finished. The right one comes next, starting at its leftmost node.
         self.descend(node.right);
         Some(&node.key)
     }
@@ -85,12 +90,12 @@ impl<'a, K> Iterator for InOrder<'a, K> {
 
 impl<K> Tree<K> {
     pub fn post_order(&self) -> PostOrder<'_, K> {
-        let mut walk = PostOrder {
+        let mut traversal = PostOrder {
             tree: self,
             stack: vec![],
         };
-        walk.descend(self.root);
-        walk
+        traversal.descend(self.root);
+        traversal
     }
 }
 
@@ -102,11 +107,12 @@ pub struct PostOrder<'a, K> {
 
 impl<K> PostOrder<'_, K> {
     /// Descends to the first leaf of a subtree.
-    fn descend(&mut self, mut at: Option<usize>) {
-        while let Some(id) = at {
+    fn descend(&mut self, mut current: Option<usize>) {
+        while let Some(id) = current {
             self.stack.push(id);
             let node = &self.tree.nodes[id];
-            at = node.left.or(node.right);
+            // A node comes after its right subtree too, so go right if there is no left child.
+            current = node.left.or(node.right);
         }
     }
 }
@@ -116,6 +122,9 @@ impl<'a, K> Iterator for PostOrder<'a, K> {
 
     fn next(&mut self) -> Option<&'a K> {
         let id = self.stack.pop()?;
+
+        // After a left child, the parent must wait for its right subtree. After a right child, the
+        // parent is next, and it is already on top of the stack.
         if let Some(&parent) = self.stack.last() {
             let parent = &self.tree.nodes[parent];
             if parent.left == Some(id) {
