@@ -75,7 +75,10 @@ fn rotate_left<K, V>(link: &mut Link<K, V>) {
         *link = Some(root);
         return;
     };
+
+    // The middle subtree's keys lie between the two nodes, so it moves to the old root.
     root.right = child.left.take();
+
     // The old root is now a child, so update its height first.
     root.refresh();
     child.left = Some(root);
@@ -90,6 +93,8 @@ fn rotate_right<K, V>(link: &mut Link<K, V>) {
         *link = Some(root);
         return;
     };
+
+    // This mirrors `rotate_left`, including the order of the height updates.
     root.left = child.right.take();
     root.refresh();
     child.right = Some(root);
@@ -100,15 +105,20 @@ fn rotate_right<K, V>(link: &mut Link<K, V>) {
 /// Refreshes a root whose subtrees are balanced, and rotates if their heights differ by two.
 fn rebalance<K, V>(link: &mut Link<K, V>) {
     let Some(node) = link else { return };
-    let (left, right) = (height(&node.left), height(&node.right));
-    if left > right + 1 {
+    let left_height = height(&node.left);
+    let right_height = height(&node.right);
+
+    if left_height > right_height + 1 {
+        // In the left-right case, a single rotation would only move the imbalance to the other
+        // side. Rotating the child first turns it into the left-left case.
         if let Some(child) = &node.left
             && height(&child.right) > height(&child.left)
         {
             rotate_left(&mut node.left);
         }
         rotate_right(link);
-    } else if right > left + 1 {
+    } else if right_height > left_height + 1 {
+        // Likewise, turn the right-left case into the right-right case first.
         if let Some(child) = &node.right
             && height(&child.left) > height(&child.right)
         {
@@ -132,11 +142,14 @@ fn insert<K: Ord, V>(link: &mut Link<K, V>, key: K, value: V) -> Option<V> {
         }));
         return None;
     };
+
     let old = match key.cmp(&node.key) {
         Ordering::Less => insert(&mut node.left, key, value),
         Ordering::Greater => insert(&mut node.right, key, value),
         Ordering::Equal => Some(std::mem::replace(&mut node.value, value)),
     };
+
+    // Any ancestor of the new node may have grown, so rebalance each one as the recursion unwinds.
     rebalance(link);
     old
 }

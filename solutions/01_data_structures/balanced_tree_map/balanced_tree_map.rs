@@ -30,10 +30,12 @@ impl<K: Ord, V> OrderedMap<K, V> {
 fn take_first<K, V>(link: &mut Link<K, V>) -> Option<CountedBox<Node<K, V>>> {
     let node = link.as_mut()?;
     if node.left.is_none() {
+        // The smallest node has no left child, but its right subtree must stay in the tree.
         let mut first = link.take()?;
         *link = first.right.take();
         return Some(first);
     }
+
     let first = take_first(&mut node.left);
     rebalance(link);
     first
@@ -43,10 +45,12 @@ fn take_first<K, V>(link: &mut Link<K, V>) -> Option<CountedBox<Node<K, V>>> {
 fn take_root<K, V>(link: &mut Link<K, V>) -> Option<V> {
     let mut root = link.take()?.into_inner();
     *link = match take_first(&mut root.right) {
-        Some(mut next) => {
-            next.left = root.left;
-            next.right = root.right;
-            Some(next)
+        // The successor's key is larger than every key on the left and smaller than the rest on the
+        // right, so it can adopt both subtrees.
+        Some(mut successor) => {
+            successor.left = root.left;
+            successor.right = root.right;
+            Some(successor)
         }
         None => root.left,
     };
@@ -61,6 +65,9 @@ fn remove<K: Ord, V>(link: &mut Link<K, V>, key: &K) -> Option<V> {
         Ordering::Greater => remove(&mut node.right, key),
         Ordering::Equal => take_root(link),
     };
+
+    // Unlike an insertion, a removal may need a rotation at every level. `rebalance` also updates
+    // the sizes along the path.
     rebalance(link);
     value
 }
@@ -68,10 +75,13 @@ fn remove<K: Ord, V>(link: &mut Link<K, V>, key: &K) -> Option<V> {
 impl<K: Ord, V> OrderedMap<K, V> {
     /// Returns the number of keys smaller than `key`.
     pub fn rank(&self, key: &K) -> usize {
-        let (mut rank, mut link) = (0, &self.root);
+        let mut rank = 0;
+        let mut link = &self.root;
         while let Some(node) = link {
+            // Dereference the `CountedBox` once, because every access is counted.
             let node: &Node<K, V> = node;
             if node.key < *key {
+                // This node and its whole left subtree are smaller, so count them without a visit.
                 rank += size(&node.left) + 1;
                 link = &node.right;
             } else {
@@ -86,12 +96,14 @@ impl<K: Ord, V> OrderedMap<K, V> {
         let mut link = &self.root;
         while let Some(node) = link {
             let node: &Node<K, V> = node;
-            let smaller = size(&node.left);
-            match i.cmp(&smaller) {
+            let left_size = size(&node.left);
+            match i.cmp(&left_size) {
                 Ordering::Less => link = &node.left,
                 Ordering::Equal => return Some((&node.key, &node.value)),
                 Ordering::Greater => {
-                    i -= smaller + 1;
+                    // Make `i` relative to the right subtree by skipping the left one and this
+                    // node.
+                    i -= left_size + 1;
                     link = &node.right;
                 }
             }
@@ -103,11 +115,13 @@ impl<K: Ord, V> OrderedMap<K, V> {
 impl<K: Ord, V> OrderedMap<K, V> {
     /// Iterates in order over the entries whose keys are at least `from` and less than `to`.
     pub fn range<'a>(&'a self, from: &K, to: &'a K) -> Range<'a, K, V> {
+        // Only find the first entry here. The iterator does the rest on demand.
         let mut path = Vec::new();
         let mut link = &self.root;
         while let Some(node) = link {
             let node: &Node<K, V> = node;
             if node.key < *from {
+                // This node and its left subtree come before the range.
                 link = &node.right;
             } else {
                 path.push(node);
@@ -134,12 +148,16 @@ impl<'a, K: Ord, V> Iterator for Range<'a, K, V> {
             self.path.clear();
             return None;
         }
+
+        // The next entry is the leftmost node of the right subtree, or else the nearest pending
+        // ancestor.
         let mut link = &node.right;
-        while let Some(next) = link {
-            let next: &Node<K, V> = next;
-            self.path.push(next);
-            link = &next.left;
+        while let Some(descendant) = link {
+            let descendant: &Node<K, V> = descendant;
+            self.path.push(descendant);
+            link = &descendant.left;
         }
+
         Some((&node.key, &node.value))
     }
 }

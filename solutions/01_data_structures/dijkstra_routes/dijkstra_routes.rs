@@ -55,23 +55,32 @@ impl<'a, G: WeightedGraph> Search<'a, G> {
     /// Relaxes the outgoing edges of a node that was settled at this cost.
     fn expand(&mut self, cost: u64, node: usize) {
         for edge in self.graph.edges(node) {
-            let Some(cost) = cost.checked_add(edge.cost) else {
+            // A path whose cost overflows doesn't count as a path.
+            let Some(new_cost) = cost.checked_add(edge.cost) else {
                 continue;
             };
-            if self.best[edge.to].is_none_or(|(known, _)| cost < known) {
-                self.best[edge.to] = Some((cost, node));
-                self.queue.push(Reverse((cost, edge.to)));
+
+            // The first path to reach a node isn't always the cheapest. `BinaryHeap` can't decrease
+            // a key, so push a second entry and let the old one go stale.
+            if self.best[edge.to].is_none_or(|(known, _)| new_cost < known) {
+                self.best[edge.to] = Some((new_cost, node));
+                self.queue.push(Reverse((new_cost, edge.to)));
             }
         }
     }
 
     /// Returns the nodes on the path to a settled node.
     fn path_to(&self, node: usize) -> Vec<usize> {
-        let before = |&node: &usize| {
-            let (_, before) = self.best[node]?;
-            (before != node).then_some(before)
-        };
-        let mut path: Vec<usize> = std::iter::successors(Some(node), before).collect();
+        let mut path = vec![node];
+        let mut current = node;
+        // The source is its own predecessor.
+        while let Some((_, predecessor)) = self.best[current]
+            && predecessor != current
+        {
+            path.push(predecessor);
+            current = predecessor;
+        }
+
         path.reverse();
         path
     }
@@ -82,10 +91,15 @@ impl<G: WeightedGraph> Iterator for Search<'_, G> {
     type Item = (u64, usize);
 
     fn next(&mut self) -> Option<(u64, usize)> {
+        // Expand a node only when the caller asks for the next one, so a search that stops early
+        // fetches no edges that it doesn't need.
         if let Some((cost, node)) = self.last.take() {
             self.expand(cost, node);
         }
+
         while let Some(Reverse((cost, node))) = self.queue.pop() {
+            // Costs are never negative, so a node's first entry to be popped has its final cost.
+            // Any later entry is stale.
             if !self.settled[node] {
                 self.settled[node] = true;
                 self.last = Some((cost, node));
@@ -115,10 +129,11 @@ pub fn route(graph: &impl WeightedGraph, src: usize, dst: usize) -> Option<(u64,
 /// Returns the nodes reachable at a cost of at most `budget`, ordered by cost and then by number.
 pub fn within(graph: &impl WeightedGraph, src: usize, budget: u64) -> Vec<usize> {
     let search = Search::new(graph, src);
-    let mut found: Vec<(u64, usize)> = search.take_while(|&(cost, _)| cost <= budget).collect();
+    let mut reached: Vec<(u64, usize)> = search.take_while(|&(cost, _)| cost <= budget).collect();
+
     // With zero-cost edges, a smaller node may be settled after a larger one at the same cost.
-    found.sort();
-    found.into_iter().map(|(_, node)| node).collect()
+    reached.sort();
+    reached.into_iter().map(|(_, node)| node).collect()
 }
 
 #[cfg(test)]

@@ -39,6 +39,7 @@ impl<T> List<T> {
     pub fn reverse(&mut self) {
         let mut rest = self.head.take();
         while let Some(mut node) = rest {
+            // Detach the rest first, because the next line overwrites the only link to it.
             rest = node.next.take();
             node.next = self.head.take();
             self.head = Some(node);
@@ -47,6 +48,7 @@ impl<T> List<T> {
 
     /// Removes the values for which `keep` returns `false`.
     pub fn retain(&mut self, mut keep: impl FnMut(&T) -> bool) {
+        // The cursor points to a link rather than a node, so the head needs no special case.
         let mut link = &mut self.head;
         loop {
             match link {
@@ -63,11 +65,15 @@ impl<T> List<T> {
     where
         T: Ord,
     {
-        let (mut left, mut right) = (self.head.take(), other.head.take());
+        let mut left = self.head.take();
+        let mut right = other.head.take();
         let mut merged = List::new();
+        // `tail` is the empty link at the end of `merged`, which makes appending O(1).
         let mut tail = &mut merged.head;
-        while let (Some(a), Some(b)) = (&left, &right) {
-            let smaller = if b.value < a.value {
+
+        while let (Some(left_node), Some(right_node)) = (&left, &right) {
+            // The strict comparison lets the left list win a tie, which keeps the merge stable.
+            let smaller = if right_node.value < left_node.value {
                 &mut right
             } else {
                 &mut left
@@ -77,6 +83,8 @@ impl<T> List<T> {
                 tail = &mut tail.insert(node).next;
             }
         }
+
+        // At most one list has nodes left, and they are already sorted.
         *tail = left.or(right);
         merged
     }
@@ -84,6 +92,8 @@ impl<T> List<T> {
 
 impl<T> Drop for List<T> {
     fn drop(&mut self) {
+        // Free one node at a time. The default drop recurses once per node, which would overflow
+        // the stack on a long list.
         while self.pop_front().is_some() {}
     }
 }

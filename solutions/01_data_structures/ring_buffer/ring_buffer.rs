@@ -38,9 +38,12 @@ impl<T> Ring<T> {
 
     /// Appends a value, or returns it as an error if the ring is full.
     pub fn push_back(&mut self, value: T) -> Result<(), T> {
+        // `head` and the next free slot coincide both when the ring is empty and when it is full,
+        // so only `len` can tell the two apart.
         if self.len == self.capacity() {
             return Err(value);
         }
+
         self.slots.put(self.slot(self.len), value);
         self.len += 1;
         Ok(())
@@ -51,7 +54,9 @@ impl<T> Ring<T> {
         if self.len == 0 {
             return None;
         }
+
         let value = self.slots.take(self.head);
+        // Advance the head instead of shifting the values, so popping takes O(1) time.
         self.head = self.slot(1);
         self.len -= 1;
         Some(value)
@@ -59,19 +64,23 @@ impl<T> Ring<T> {
 
     /// Appends a value and returns the value evicted to make room for it, if any.
     pub fn push_overwrite(&mut self, value: T) -> Option<T> {
-        match self.push_back(value) {
-            Ok(()) => None,
-            Err(value) => {
-                let Some(oldest) = self.pop_front() else {
-                    return Some(value);
-                };
-                self.push_back(value).err().or(Some(oldest))
-            }
-        }
+        let Err(value) = self.push_back(value) else {
+            return None;
+        };
+
+        // With a capacity of 0, there is nothing to evict but the new value.
+        let Some(oldest) = self.pop_front() else {
+            return Some(value);
+        };
+
+        let pushed = self.push_back(value);
+        assert!(pushed.is_ok(), "the eviction made room");
+        Some(oldest)
     }
 
     /// Returns the value at index `i`, counting from the oldest.
     pub fn get(&self, i: usize) -> Option<&T> {
+        // Check `i` first, because a larger index would wrap around to another value.
         if i < self.len {
             self.slots.get(self.slot(i))
         } else {
@@ -100,13 +109,15 @@ impl<T> Iterator for Drain<'_, T> {
 
 impl<T> Drop for Drain<'_, T> {
     fn drop(&mut self) {
+        // The ring must end up empty even if the caller stops iterating early.
         while self.next().is_some() {}
     }
 }
 
 impl<T> Drop for Ring<T> {
     fn drop(&mut self) {
-        self.drain();
+        // `Slots` doesn't drop its values, but dropping a `Drain` does.
+        drop(self.drain());
     }
 }
 

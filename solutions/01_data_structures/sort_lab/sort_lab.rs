@@ -4,12 +4,17 @@ use std::ops::Range;
 /// Returns the index of the median of the first, middle (`len / 2`) and last elements of a nonempty
 /// slice.
 pub fn median_of_three<T: Ord>(xs: &[T]) -> usize {
-    let (first, middle, last) = (0, xs.len() / 2, xs.len() - 1);
+    let first = 0;
+    let middle = xs.len() / 2;
+    let last = xs.len() - 1;
+
     let (low, high) = if xs[first] < xs[last] {
         (first, last)
     } else {
         (last, first)
     };
+
+    // With the two ends in order, the median is the middle element clamped between them.
     if xs[middle] < xs[low] {
         low
     } else if xs[high] < xs[middle] {
@@ -21,28 +26,37 @@ pub fn median_of_three<T: Ord>(xs: &[T]) -> usize {
 
 /// Sorts the slice in place, in O(n log n) worst-case time.
 pub fn intro_sort<T: Ord>(xs: &mut [T]) {
-    let rounds = 2 * xs.len().checked_ilog2().unwrap_or(0);
-    sort_within(xs, rounds);
+    // Perfect pivots need log2(n) levels. Allowing twice as many means that ordinary input rarely
+    // falls back to heap sort.
+    let depth_limit = 2 * xs.len().checked_ilog2().unwrap_or(0);
+    sort_with_limit(xs, depth_limit);
 }
 
-/// Runs quicksort for at most `rounds` levels of partitioning, then sorts whatever remains with
-/// heap sort.
-fn sort_within<T: Ord>(xs: &mut [T], mut rounds: u32) {
+/// Runs quicksort for at most `levels_left` levels of partitioning, then sorts whatever remains
+/// with heap sort.
+fn sort_with_limit<T: Ord>(xs: &mut [T], mut levels_left: u32) {
     let mut rest = xs;
     while rest.len() > 1 {
-        if rounds == 0 {
+        if levels_left == 0 {
+            // The pivots have been bad, so switch to a sort with an O(n log n) worst case.
             return heap_sort(rest);
         }
-        rounds -= 1;
+        // Each iteration partitions one level deeper, so it counts like a recursive call.
+        levels_left -= 1;
+
+        // Elements equal to the pivot are already in place, so duplicates aren't partitioned again.
         let equal = partition(rest, median_of_three(rest));
         let (front, greater) = rest.split_at_mut(equal.end);
         let less = &mut front[..equal.start];
+
+        // Recurse into the shorter side and loop on the longer one, which keeps the stack at most
+        // log2(n) calls deep.
         let (shorter, longer) = if less.len() < greater.len() {
             (less, greater)
         } else {
             (greater, less)
         };
-        sort_within(shorter, rounds);
+        sort_with_limit(shorter, levels_left);
         rest = longer;
     }
 }

@@ -55,9 +55,12 @@ impl<P: Ord> TimerHeap<P> {
     /// Swaps two timers in the heap.
     fn swap(&mut self, i: usize, j: usize) {
         self.heap.swap(i, j);
-        for at in [i, j] {
-            let ticket = self.heap[at].ticket;
-            self.tickets[ticket].position = at;
+
+        // Both timers have moved, so update their tickets, or their handles would lead to the wrong
+        // timers.
+        for position in [i, j] {
+            let ticket = self.heap[position].ticket;
+            self.tickets[ticket].position = position;
         }
     }
 
@@ -80,9 +83,12 @@ impl<P: Ord> TimerHeap<P> {
             if child >= self.len() {
                 break;
             }
+
+            // Only the earlier child can become the parent of the other one.
             if child + 1 < self.len() && self.heap[child + 1].due < self.heap[child].due {
                 child += 1;
             }
+
             if self.heap[i].due <= self.heap[child].due {
                 break;
             }
@@ -93,8 +99,10 @@ impl<P: Ord> TimerHeap<P> {
 
     /// Appends a timer to the heap and assigns it a ticket, without making any comparisons.
     fn append(&mut self, due: P) -> Handle {
-        let ticket = self.free.pop().unwrap_or(self.tickets.len());
         let position = self.len();
+
+        // Reuse a ticket if possible. It keeps its generation, so its old handles stay stale.
+        let ticket = self.free.pop().unwrap_or(self.tickets.len());
         if ticket == self.tickets.len() {
             self.tickets.push(Ticket {
                 generation: 0,
@@ -102,6 +110,7 @@ impl<P: Ord> TimerHeap<P> {
             });
         }
         self.tickets[ticket].position = position;
+
         self.heap.push(Timer { due, ticket });
         Handle {
             ticket,
@@ -120,6 +129,9 @@ impl<P: Ord> TimerHeap<P> {
     pub fn from_vec(times: Vec<P>) -> (Self, Vec<Handle>) {
         let mut queue = Self::new();
         let handles = times.into_iter().map(|due| queue.append(due)).collect();
+
+        // Heapify from the last parent back to the root. Most timers are near the bottom and barely
+        // move, so this takes O(n) time, while n pushes can take O(n log n).
         for i in (0..queue.len() / 2).rev() {
             queue.sift_down(i);
         }
@@ -129,11 +141,15 @@ impl<P: Ord> TimerHeap<P> {
     /// Returns the heap index of a handle's timer, or `None` if the handle is stale.
     fn position(&self, handle: Handle) -> Option<usize> {
         let ticket = self.tickets.get(handle.ticket)?;
-        (ticket.generation == handle.generation).then_some(ticket.position)
+        if ticket.generation != handle.generation {
+            return None;
+        }
+        Some(ticket.position)
     }
 
     /// Removes the timer at a given heap index.
     fn take(&mut self, i: usize) -> Option<(Handle, P)> {
+        // Fill the gap with the last timer, so that the array doesn't have to shift.
         let last = self.len().checked_sub(1)?;
         self.swap(i, last);
         let Timer { due, ticket } = self.heap.pop()?;
@@ -143,6 +159,8 @@ impl<P: Ord> TimerHeap<P> {
             self.sift_up(i);
             self.sift_down(i);
         }
+
+        // Incrementing the generation makes the handle stale before its ticket is reused.
         let generation = self.tickets[ticket].generation;
         self.tickets[ticket].generation += 1;
         self.free.push(ticket);
@@ -156,7 +174,8 @@ impl<P: Ord> TimerHeap<P> {
 
     /// Removes the timer that a handle refers to.
     pub fn cancel(&mut self, handle: Handle) -> Option<P> {
-        let (_, due) = self.take(self.position(handle)?)?;
+        let position = self.position(handle)?;
+        let (_, due) = self.take(position)?;
         Some(due)
     }
 
@@ -165,6 +184,8 @@ impl<P: Ord> TimerHeap<P> {
         let Some(i) = self.position(handle) else {
             return false;
         };
+
+        // The new deadline may be earlier or later, so the timer may have to move either way.
         self.heap[i].due = due;
         self.sift_up(i);
         self.sift_down(i);

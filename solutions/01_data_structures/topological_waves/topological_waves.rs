@@ -37,47 +37,56 @@ pub fn plan(tasks: &[impl Task]) -> Result<Vec<Vec<String>>, PlanError> {
 
 /// Returns the indexes of each task's dependencies.
 fn needs(tasks: &[impl Task]) -> Result<Vec<Vec<usize>>, PlanError> {
-    let mut positions = HashMap::new();
+    // Look names up in a map, because searching the tasks for each one would be quadratic.
+    let mut index_by_name = HashMap::new();
     for (i, task) in tasks.iter().enumerate() {
-        if positions.insert(task.name(), i).is_some() {
+        if index_by_name.insert(task.name(), i).is_some() {
             return Err(PlanError::Duplicate(task.name().to_string()));
         }
     }
-    let position = |task: &str, needs: &String| {
-        let known = positions.get(needs.as_str()).copied();
-        known.ok_or_else(|| PlanError::Unknown {
-            task: task.to_string(),
-            needs: needs.to_string(),
-        })
-    };
-    let mut all = vec![];
+
+    let mut all_dependencies = vec![];
     for task in tasks {
-        let name = task.name();
-        let list = task.needs().iter();
-        let list: Result<_, _> = list.map(|needs| position(name, needs)).collect();
-        all.push(list?);
+        let mut dependencies = vec![];
+        for need in task.needs() {
+            let Some(&index) = index_by_name.get(need.as_str()) else {
+                return Err(PlanError::Unknown {
+                    task: task.name().to_string(),
+                    needs: need.clone(),
+                });
+            };
+            dependencies.push(index);
+        }
+        all_dependencies.push(dependencies);
     }
-    Ok(all)
+    Ok(all_dependencies)
 }
 
 /// Returns the waves, and each task's number of unfinished dependencies after the last wave.
 fn waves(needs: &[Vec<usize>]) -> (Vec<Vec<usize>>, Vec<usize>) {
+    // This is Kahn's algorithm. A dependency that is listed twice counts twice in both `waiting`
+    // and `dependents`, so the two stay consistent.
     let mut waiting: Vec<usize> = needs.iter().map(Vec::len).collect();
-    let mut waiters = vec![vec![]; needs.len()];
-    for (task, list) in needs.iter().enumerate() {
-        list.iter().for_each(|&need| waiters[need].push(task));
+    let mut dependents = vec![vec![]; needs.len()];
+    for (task, dependencies) in needs.iter().enumerate() {
+        for &need in dependencies {
+            dependents[need].push(task);
+        }
     }
+
     let mut waves = vec![];
     let mut ready: Vec<usize> = (0..needs.len()).filter(|&i| waiting[i] == 0).collect();
     while !ready.is_empty() {
-        let mut next = vec![];
-        for &waiter in ready.iter().flat_map(|&done| &waiters[done]) {
-            waiting[waiter] -= 1;
-            if waiting[waiter] == 0 {
-                next.push(waiter);
+        // Only the dependents of this wave can become ready, so don't rescan all tasks.
+        let mut next_wave = vec![];
+        for &dependent in ready.iter().flat_map(|&done| &dependents[done]) {
+            waiting[dependent] -= 1;
+            if waiting[dependent] == 0 {
+                next_wave.push(dependent);
             }
         }
-        waves.push(std::mem::replace(&mut ready, next));
+        waves.push(ready);
+        ready = next_wave;
     }
     (waves, waiting)
 }
@@ -86,14 +95,18 @@ fn waves(needs: &[Vec<usize>]) -> (Vec<Vec<usize>>, Vec<usize>) {
 fn cycle(needs: &[Vec<usize>], waiting: &[usize]) -> Option<Vec<usize>> {
     let mut task = (0..needs.len()).find(|&i| waiting[i] > 0)?;
     let mut path = vec![];
-    let mut at = vec![None; needs.len()];
+    let mut index_in_path = vec![None; needs.len()];
+
     // Every blocked task has a blocked dependency, so this loop eventually revisits a task.
-    while at[task].is_none() {
-        at[task] = Some(path.len());
+    while index_in_path[task].is_none() {
+        index_in_path[task] = Some(path.len());
         path.push(task);
         task = *needs[task].iter().find(|&&need| waiting[need] > 0)?;
     }
-    Some(path.split_off(at[task]?))
+
+    // The tasks before the repeated one are blocked by the cycle but aren't part of it.
+    let cycle_start = index_in_path[task]?;
+    Some(path.split_off(cycle_start))
 }
 
 #[cfg(test)]

@@ -28,10 +28,13 @@ impl Trie {
     pub fn insert(&mut self, word: &str) -> bool {
         let mut node = &mut self.root;
         for c in word.chars() {
-            let new = || CountedBox::new(Node::default());
-            node = node.children.entry(c).or_insert_with(new);
+            let entry = node.children.entry(c);
+            node = entry.or_insert_with(|| CountedBox::new(Node::default()));
         }
-        !std::mem::replace(&mut node.word, true)
+
+        let is_new = !node.word;
+        node.word = true;
+        is_new
     }
 
     /// Returns whether a word is present.
@@ -43,6 +46,8 @@ impl Trie {
                 None => return false,
             }
         }
+
+        // The path also exists if this is only a prefix of a longer word.
         node.word
     }
 
@@ -75,12 +80,18 @@ fn count(node: &Node) -> usize {
 /// Removes a word from the subtree at `node` and prunes nodes that are no longer needed.
 fn remove(node: &mut Node, mut rest: Chars) -> bool {
     let Some(c) = rest.next() else {
-        return std::mem::take(&mut node.word);
+        let was_present = node.word;
+        node.word = false;
+        return was_present;
     };
     let Some(child) = node.children.get_mut(&c) else {
         return false;
     };
+
     let removed = remove(child, rest);
+
+    // Prune as the recursion unwinds, because removing a node can leave its parent unneeded. A node
+    // stays if it ends a word or leads to one.
     if !child.word && child.children.is_empty() {
         node.children.remove(&c);
     }
@@ -89,22 +100,26 @@ fn remove(node: &mut Node, mut rest: Chars) -> bool {
 
 /// Collects the words below `node` that match the rest of the pattern. `path` is the node's prefix.
 fn matches(node: &Node, mut rest: Chars, path: &mut String, found: &mut Vec<String>) {
-    let mut enter = |c: char, child: &Node, rest: Chars| {
+    // All branches share one `path`, so undo each push after the recursion (backtracking).
+    let mut visit_child = |c: char, child: &Node, rest: Chars| {
         path.push(c);
         matches(child, rest, path, found);
         path.pop();
     };
+
     match rest.next() {
         Some('?') => {
+            // A `BTreeMap` iterates in key order, so the matches come out sorted.
             for (&c, child) in &node.children {
-                enter(c, child, rest.clone());
+                visit_child(c, child, rest.clone());
             }
         }
         Some(c) => {
             if let Some(child) = node.children.get(&c) {
-                enter(c, child, rest);
+                visit_child(c, child, rest);
             }
         }
+        // The pattern has ended, so longer words can't match.
         None if node.word => found.push(path.clone()),
         None => {}
     }

@@ -24,8 +24,12 @@ struct Node {
 impl Node {
     /// Recomputes `best` after a change to this node or one of its children.
     fn refresh(&mut self) {
-        let children = self.children.values().map(|child| child.best);
-        self.best = children.chain([self.weight]).max().flatten();
+        // Start from scratch instead of only raising `best`, because a weight may have dropped.
+        // `None` is less than any `Some`, so `max` ignores it.
+        self.best = self.weight;
+        for child in self.children.values() {
+            self.best = self.best.max(child.best);
+        }
     }
 
     /// Sets the weight of the word that continues from this node with `rest`. Returns its previous
@@ -34,11 +38,13 @@ impl Node {
         let old = match rest.next() {
             None => self.weight.replace(weight),
             Some(c) => {
-                let new = || CountedBox::new(Node::default());
-                let child = self.children.entry(c).or_insert_with(new);
+                let entry = self.children.entry(c);
+                let child = entry.or_insert_with(|| CountedBox::new(Node::default()));
                 child.insert(rest, weight)
             }
         };
+
+        // Even an existing word's new weight can change `best` in every node on its path.
         self.refresh();
         old
     }
@@ -57,6 +63,7 @@ impl Node {
                 old
             }
         };
+
         self.refresh();
         Some(old)
     }
@@ -88,31 +95,39 @@ impl Trie {
                 None => return Vec::new(),
             }
         }
-        // Words and unexpanded nodes, ordered by the best weight they can yield. A node comes
-        // before any of its words because its string is a prefix of theirs.
-        let mut waiting = BinaryHeap::new();
+
+        // This is a best-first search. The max-heap orders candidates by the highest weight they
+        // can yield, and then alphabetically. A subtree never comes after one of its own words,
+        // because its text is a prefix of theirs. The third field is a subtree's index in `nodes`,
+        // or `None` for a word.
+        let mut queue = BinaryHeap::new();
         let mut nodes = vec![start];
-        waiting.extend(
-            start
-                .best
-                .map(|best| (best, Reverse(prefix.to_string()), Some(0))),
-        );
+        if let Some(best) = start.best {
+            queue.push((best, Reverse(prefix.to_string()), Some(0)));
+        }
+
         let mut found = Vec::new();
         while found.len() < k
-            && let Some((weight, Reverse(text), node)) = waiting.pop()
+            && let Some((weight, Reverse(text), subtree)) = queue.pop()
         {
-            let Some(node) = node.map(|i: usize| nodes[i]) else {
+            let Some(index) = subtree else {
+                // Nothing left in the queue can beat this word.
                 found.push((text, weight));
                 continue;
             };
+
+            let node = nodes[index];
             for (c, child) in &node.children {
-                let child: &Node = child;
                 if let Some(best) = child.best {
-                    waiting.push((best, Reverse(format!("{text}{c}")), Some(nodes.len())));
+                    queue.push((best, Reverse(format!("{text}{c}")), Some(nodes.len())));
                     nodes.push(child);
                 }
             }
-            waiting.extend(node.weight.map(|weight| (weight, Reverse(text), None)));
+
+            // The node's own word waits its turn, because a longer word may have a higher weight.
+            if let Some(weight) = node.weight {
+                queue.push((weight, Reverse(text), None));
+            }
         }
         found
     }

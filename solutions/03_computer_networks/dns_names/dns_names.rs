@@ -1,5 +1,11 @@
 use std::collections::HashMap;
 
+// The longest label and the longest name, in octets.
+const MAX_LABEL: usize = 63;
+const MAX_NAME: usize = 255;
+/// A pointer is two set bits followed by a 14-bit offset.
+const MAX_POINTER_OFFSET: usize = 0x3fff;
+
 /// The input is not a valid name or packet. The string gives the reason, in any wording you like.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Malformed(pub &'static str);
@@ -13,11 +19,13 @@ pub struct Name {
 impl Name {
     /// Builds a name from its labels, left to right. The root has no labels.
     pub fn from_labels(labels: Vec<Vec<u8>>) -> Result<Self, Malformed> {
-        if labels.iter().any(|l| l.is_empty() || l.len() > 63) {
+        if labels.iter().any(|l| l.is_empty() || l.len() > MAX_LABEL) {
             return Err(Malformed("a label must have 1 to 63 octets"));
         }
+
+        // Each label has a length octet, and the root adds one more octet.
         let octets: usize = labels.iter().map(|label| 1 + label.len()).sum();
-        if octets + 1 > 255 {
+        if octets + 1 > MAX_NAME {
             return Err(Malformed("a name must have at most 255 octets"));
         }
         Ok(Self { labels })
@@ -32,38 +40,47 @@ impl Name {
 /// Reads the name at `*at` and advances `*at` past it.
 pub fn read_name(packet: &[u8], at: &mut usize) -> Result<Name, Malformed> {
     let mut labels: Vec<Vec<u8>> = Vec::new();
+    // The count starts with the root's octet.
     let mut octets = 1;
-    let mut here = *at;
+    let mut cursor = *at;
     // Where the current run of labels starts. Every pointer must point before it, which guarantees
     // termination.
-    let mut start = here;
-    let mut behind = None;
+    let mut run_start = cursor;
+    let mut after_first_pointer = None;
+
     loop {
-        let len = usize::from(octet(packet, here)?);
-        here += 1;
+        let len = usize::from(octet(packet, cursor)?);
+        cursor += 1;
+
+        // The two highest bits distinguish a label (00) from a pointer (11).
         match len >> 6 {
             0b00 if len == 0 => break,
             0b00 => {
                 octets += 1 + len;
-                if octets > 255 {
+                if octets > MAX_NAME {
                     return Err(Malformed("a name must have at most 255 octets"));
                 }
-                let label = packet.get(here..here + len).ok_or(CUT_OFF)?;
+
+                // The sender controls the length, so it may run past the end of the packet.
+                let label = packet.get(cursor..cursor + len).ok_or(CUT_OFF)?;
                 labels.push(label.to_vec());
-                here += len;
+                cursor += len;
             }
             0b11 => {
-                let target = (len & 0x3f) * 256 + usize::from(octet(packet, here)?);
-                behind.get_or_insert(here + 1);
-                if target >= start {
+                let target = (len << 8 | usize::from(octet(packet, cursor)?)) & MAX_POINTER_OFFSET;
+                // The packet continues after the first pointer, wherever that pointer leads.
+                after_first_pointer.get_or_insert(cursor + 1);
+
+                if target >= run_start {
                     return Err(Malformed("a pointer must point backward"));
                 }
-                (here, start) = (target, target);
+                (cursor, run_start) = (target, target);
             }
             _ => return Err(Malformed("unknown label type")),
         }
     }
-    *at = behind.unwrap_or(here);
+
+    *at = after_first_pointer.unwrap_or(cursor);
     Name::from_labels(labels)
 }
 
@@ -84,19 +101,26 @@ pub struct NameWriter {
 impl NameWriter {
     /// Appends a name to `message`, which holds the whole message from offset 0.
     pub fn write(&mut self, name: &Name, message: &mut Vec<u8>) {
-        let mut ending: Vec<Vec<u8>> = name.labels.iter().map(|l| l.to_ascii_lowercase()).collect();
+        // Try the longest suffix first. The keys are lowercase, because DNS ignores case.
+        let mut suffix: Vec<Vec<u8>> = name.labels.iter().map(|l| l.to_ascii_lowercase()).collect();
         for label in &name.labels {
-            if let Some(offset) = self.seen.get(&ending) {
-                message.extend((0xc000 + offset).to_be_bytes());
+            if let Some(offset) = self.seen.get(&suffix) {
+                // The two highest bits mark these octets as a pointer.
+                message.extend((0xc000 | offset).to_be_bytes());
                 return;
             }
-            if message.len() <= 0x3fff {
-                self.seen.insert(ending.clone(), message.len() as u16);
+
+            // A pointer can't reach a suffix that starts any later.
+            if message.len() <= MAX_POINTER_OFFSET {
+                self.seen.insert(suffix.clone(), message.len() as u16);
             }
+
             message.push(label.len() as u8);
             message.extend(label);
-            ending.remove(0);
+            suffix.remove(0);
         }
+
+        // No suffix matched, so end the name with the root.
         message.push(0);
     }
 }
