@@ -88,3 +88,12 @@ fn exchange<R: Request>(stream: &TcpStream, request: &R, version: i16) -> Result
     ResponseHeader::decode(&mut rest, R::Response::header_version(version))?;
     R::Response::decode(&mut rest, version)
 }
+
+pub(crate) fn expect_success<T>(action: &str, result: Result<T>) -> T {
+    result.unwrap_or_else(|error| {
+        panic!(
+            "the tests couldn't {action}: {error}\n\
+             This is a problem with the Kafka server, not with your code. Run the tests again."
+        )
+    })
+}

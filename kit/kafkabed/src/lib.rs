@@ -17,8 +17,10 @@
 //!
 //! The cluster must have a single node, without TLS or authentication.
 
+mod batch;
 mod broker;
 mod frame;
+mod group;
 mod partitioner;
 mod proxy;
 mod record;
@@ -28,6 +30,6 @@ mod topic;
 pub use broker::Broker;
 pub use partitioner::partition_for;
 pub use proxy::Proxy;
-pub use record::{Record, StoredRecord};
+pub use record::{RawRecord, Record, StoredRecord};
 pub use request::Request;
 pub use topic::Topic;

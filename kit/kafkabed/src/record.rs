@@ -1,13 +1,6 @@
-//! Records, and the batch format that stores them.
+//! Records and their positions.
 
 use std::collections::BTreeMap;
-use std::time::UNIX_EPOCH;
-
-use anyhow::Result;
-use bytes::Bytes;
-use kafka_protocol::records::{
-    self, Compression, RecordBatchDecoder, RecordBatchEncoder, RecordEncodeOptions, TimestampType,
-};
 
 /// What a producer sends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -54,82 +47,47 @@ impl Record {
     }
 }
 
-pub(crate) fn encode_batch(contents: &[Record]) -> Result<Bytes> {
-    let timestamp = UNIX_EPOCH.elapsed()?.as_millis() as i64;
+/// A record whose headers are a list, as they are in Kafka.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RawRecord {
+    /// The key, unless it's null.
+    pub key: Option<Vec<u8>>,
+    /// The value, unless it's null.
+    pub value: Option<Vec<u8>>,
+    /// The names and values of the headers. A name may be repeated, and needn't be UTF-8.
+    pub headers: Vec<(Vec<u8>, Vec<u8>)>,
+}
 
-    let mut batch = Vec::new();
-    for (record, index) in contents.iter().cloned().zip(0..) {
+impl RawRecord {
+    /// Adds a header after the existing ones.
+    #[must_use]
+    pub fn with_header(mut self, name: impl Into<Vec<u8>>, value: impl Into<Vec<u8>>) -> Self {
+        self.headers.push((name.into(), value.into()));
+        self
+    }
+}
+
+impl From<Record> for RawRecord {
+    fn from(record: Record) -> Self {
         let headers = record.headers.into_iter();
-        batch.push(records::Record {
-            transactional: false,
-            control: false,
-            delete_horizon: false,
-            partition_leader_epoch: records::NO_PARTITION_LEADER_EPOCH,
-            producer_id: records::NO_PRODUCER_ID,
-            producer_epoch: records::NO_PRODUCER_EPOCH,
-            timestamp_type: TimestampType::Creation,
-            timestamp,
-            // The encoder starts another batch unless these two advance together.
-            offset: i64::from(index),
-            sequence: records::NO_SEQUENCE + index,
-            key: record.key.map(Bytes::from),
-            value: record.value.map(Bytes::from),
-            headers: headers
-                .map(|(name, value)| (name.into(), Some(value.into())))
-                .collect(),
-        });
+        Self {
+            key: record.key,
+            value: record.value,
+            headers: headers.map(|(name, value)| (name.into(), value)).collect(),
+        }
     }
-
-    let options = RecordEncodeOptions {
-        version: 2,
-        compression: Compression::None,
-    };
-    let mut bytes = Vec::new();
-    RecordBatchEncoder::encode(&mut bytes, &batch, &options)?;
-    Ok(bytes.into())
 }
 
-/// Decodes uncompressed batches, without the control records that end transactions.
-pub(crate) fn decode_batches(partition: i32, mut bytes: Bytes) -> Result<Vec<StoredRecord>> {
-    let batches = RecordBatchDecoder::decode_all(&mut bytes)?;
-    let all = batches.into_iter().flat_map(|batch| batch.records);
-
-    let mut stored = Vec::new();
-    for decoded in all.filter(|it| !it.control) {
-        let headers = decoded.headers.into_iter();
-        let record = Record {
-            key: decoded.key.map(Vec::from),
-            value: decoded.value.map(Vec::from),
+impl From<RawRecord> for Record {
+    /// Keeps the last value of a repeated header.
+    fn from(raw: RawRecord) -> Self {
+        let headers = raw.headers.into_iter();
+        Self {
+            key: raw.key,
+            value: raw.value,
             headers: headers
-                .map(|(name, value)| (name.to_string(), value.unwrap_or_default().into()))
+                .map(|(name, value)| (String::from_utf8_lossy(&name).into(), value))
                 .collect(),
-        };
-        stored.push(StoredRecord {
-            partition,
-            offset: decoded.offset,
-            record,
-        });
-    }
-    Ok(stored)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn records_form_one_batch_that_tells_null_from_empty() {
-        let records = [
-            Record::default(),
-            Record::new("", ""),
-            Record::new("key", [0xff; 300]).with_header("name", "value"),
-        ];
-
-        let mut bytes = encode_batch(&records).unwrap();
-        let decoded = decode_batches(0, bytes.clone()).unwrap();
-
-        assert!(decoded.iter().map(|it| &it.record).eq(&records));
-        assert!(decoded.iter().map(|it| it.offset).eq(0..3));
-        assert_eq!(RecordBatchDecoder::decode_all(&mut bytes).unwrap().len(), 1);
+        }
     }
 }

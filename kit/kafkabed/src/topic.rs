@@ -16,8 +16,9 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 
-use crate::broker::{Broker, TIMEOUT_MS};
-use crate::record::{Record, StoredRecord, decode_batches, encode_batch};
+use crate::batch;
+use crate::broker::{Broker, TIMEOUT_MS, expect_success};
+use crate::record::{RawRecord, Record, StoredRecord};
 
 const MAX_BATCH_BYTES: usize = 1024 * 1024;
 const MAX_FETCH_BYTES: i32 = 16 * 1024 * 1024;
@@ -98,13 +99,34 @@ impl Topic {
 
     /// Stores `records` as one batch, and returns the offset of the first.
     pub fn append(&self, partition: i32, records: &[Record]) -> i64 {
+        let records: Vec<RawRecord> = records.iter().cloned().map(RawRecord::from).collect();
+        self.append_raw(partition, &records)
+    }
+
+    /// Like [`Topic::append`], for records with unusual headers.
+    pub fn append_raw(&self, partition: i32, records: &[RawRecord]) -> i64 {
         expect_success("write to a topic", self.produce(partition, records))
     }
 
     /// Returns all records, ordered by partition and offset.
     pub fn records(&self) -> Vec<StoredRecord> {
-        let read = |partition| expect_success("read a topic", self.fetch(partition));
-        self.partitions().flat_map(read).collect()
+        let mut stored = Vec::new();
+        for partition in self.partitions() {
+            for (offset, record) in self.read(partition) {
+                stored.push(StoredRecord {
+                    partition,
+                    offset,
+                    record: record.into(),
+                });
+            }
+        }
+        stored
+    }
+
+    /// Like [`Topic::records`], with the headers exactly as they are stored.
+    pub fn raw_records(&self) -> Vec<RawRecord> {
+        let stored = self.partitions().flat_map(|it| self.read(it));
+        stored.map(|(_offset, record)| record).collect()
     }
 
     /// Returns the offset that `group` has committed, if any.
@@ -116,10 +138,14 @@ impl Topic {
         (offset >= 0).then_some(offset)
     }
 
-    fn produce(&self, partition: i32, records: &[Record]) -> Result<i64> {
+    fn read(&self, partition: i32) -> Vec<(i64, RawRecord)> {
+        expect_success("read a topic", self.fetch(partition))
+    }
+
+    fn produce(&self, partition: i32, records: &[RawRecord]) -> Result<i64> {
         let partition = PartitionProduceData::default()
             .with_index(partition)
-            .with_records(Some(encode_batch(records)?));
+            .with_records(Some(batch::encode(records)?));
         let topic = TopicProduceData::default()
             .with_name(self.name.clone())
             .with_partition_data(vec![partition]);
@@ -134,7 +160,7 @@ impl Topic {
         Ok(response.responses[0].partition_responses[0].base_offset)
     }
 
-    fn fetch(&self, partition: i32) -> Result<Vec<StoredRecord>> {
+    fn fetch(&self, partition: i32) -> Result<Vec<(i64, RawRecord)>> {
         let from_start = FetchPartition::default()
             .with_partition(partition)
             .with_partition_max_bytes(MAX_FETCH_BYTES);
@@ -147,7 +173,7 @@ impl Topic {
             .broker
             .call(&request, 12, |it| it.responses[0].partitions[0].error_code)?;
         let batches = response.responses[0].partitions[0].records.clone();
-        decode_batches(partition, batches.unwrap_or_default())
+        batch::decode(&batches.unwrap_or_default())
     }
 
     fn fetch_offset(&self, group: &str, partition: i32) -> Result<i64> {
@@ -173,13 +199,4 @@ fn setting(name: &'static str, value: String) -> CreatableTopicConfig {
     CreatableTopicConfig::default()
         .with_name(name.into())
         .with_value(Some(value.into()))
-}
-
-fn expect_success<T>(action: &str, result: Result<T>) -> T {
-    result.unwrap_or_else(|error| {
-        panic!(
-            "the tests couldn't {action}: {error}\n\
-             This is a problem with the Kafka server, not with your code. Run the tests again."
-        )
-    })
 }

@@ -31,10 +31,21 @@ const HTTP2: &[u8] = b"h2";
 pub struct Identity {
     description: String,
     certificate: Certificate,
+    /// What its owner sends after its own certificate, where intermediate CAs belong.
+    extra_certificates: Vec<CertificateDer<'static>>,
     key: KeyPair,
 }
 
 impl Identity {
+    /// Makes a client also send the certificate of `other`, whose key it doesn't have.
+    #[must_use]
+    pub fn with_certificate_of(mut self, other: &Self) -> Self {
+        self.description += &format!(", then a certificate with {}", other.description);
+        self.extra_certificates
+            .push(other.certificate.der().clone());
+        self
+    }
+
     /// Writes `NAME.pem` and `NAME.key`, and returns their paths.
     pub(crate) fn save(&self, dir: &Path, name: &str) -> (String, String) {
         let certificate = save(dir, &format!("{name}.pem"), &self.certificate.pem());
@@ -43,7 +54,9 @@ impl Identity {
     }
 
     fn chain(&self) -> Vec<CertificateDer<'static>> {
-        vec![self.certificate.der().clone()]
+        let mut chain = vec![self.certificate.der().clone()];
+        chain.extend_from_slice(&self.extra_certificates);
+        chain
     }
 
     fn private_key(&self) -> PrivateKeyDer<'static> {
@@ -100,6 +113,7 @@ impl Authority {
         Identity {
             description,
             certificate,
+            extra_certificates: Vec::new(),
             key,
         }
     }

@@ -122,6 +122,7 @@ impl Demo {
         }
         if self.certificates.is_some() {
             println!("`who` can be shop, scanner, expired or impostor.");
+            println!(r#"grpcurl may only say "context deadline exceeded" if the handshake fails."#);
         }
     }
 }

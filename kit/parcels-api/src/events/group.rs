@@ -3,7 +3,7 @@
 use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
-use kafkabed::{Broker, Proxy, Record, StoredRecord, Topic};
+use kafkabed::{Broker, Proxy, RawRecord, Record, StoredRecord, Topic};
 use subprocess::{Signal, describe_exit, poll};
 
 use super::notifier::{Delivery, Notifier, Reply};
@@ -128,6 +128,12 @@ impl Group {
         consumer.service.signal(signal);
     }
 
+    /// Takes all partitions away from the consumers, which get them back when they rejoin.
+    pub fn remove_members(&self) {
+        note("The broker removes every consumer from the group, as after a session timeout.");
+        Broker::from_env().remove_members(&self.id);
+    }
+
     /// Checks that a consumer exits with status 0.
     #[track_caller]
     pub fn expect_clean_exit(&mut self, member: Member) {
@@ -142,7 +148,13 @@ impl Group {
 
     /// Writes `records` as one batch, so that a consumer fetches them together.
     pub fn write(&mut self, partition: i32, records: &[Record]) -> Vec<StoredRecord> {
-        let first = self.topic.append(partition, records);
+        let records: Vec<RawRecord> = records.iter().cloned().map(RawRecord::from).collect();
+        self.write_raw(partition, &records)
+    }
+
+    /// Like [`Group::write`], for records with unusual headers.
+    pub fn write_raw(&mut self, partition: i32, records: &[RawRecord]) -> Vec<StoredRecord> {
+        let first = self.topic.append_raw(partition, records);
         let end = first + records.len() as i64;
         self.end_offsets[partition as usize] = end;
 
@@ -159,7 +171,7 @@ impl Group {
             let stored = StoredRecord {
                 partition,
                 offset,
-                record,
+                record: record.into(),
             };
             self.notifier.expect(stored.clone());
             written.push(stored);
