@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kafkabed::{Record, Request, StoredRecord};
+use kafkabed::{RawRecord, Record, Request, StoredRecord};
 use parcels_api::events::{
     Group, Member, PARTITIONS, Reply, Writes, check_acks, describe, list, new_event, record_of,
 };
@@ -14,6 +14,9 @@ const MOMENT: Duration = Duration::from_millis(400);
 /// The usual libraries commit automatically every 5 seconds.
 const LONGER_THAN_AUTO_COMMIT: Duration = Duration::from_secs(6);
 
+/// A consumer notices within one heartbeat that it has lost its partitions.
+const THREE_HEARTBEATS: Duration = Duration::from_millis(1500);
+
 /// Twelve are due in that time, but a busy machine may delay them.
 const MIN_HEARTBEATS: usize = 4;
 
@@ -23,6 +26,7 @@ const UNKNOWN_FIELD: [u8; 2] = [0x78, 1];
 const EVERY_EVENT: &str = "the consumer must call Notify for every event";
 const EXISTING_EVENTS: &str =
     "a new group must call Notify for the events that are already in the topic";
+const RETRIED: &str = "a call that fails must be retried until it succeeds";
 
 fn with_unknown_field(event: &ScanEvent) -> Record {
     let mut record = record_of(event);
@@ -235,11 +239,7 @@ fn a_failed_call_is_retried_before_anything_is_committed() {
         let calls = group.deliveries(&failing).len();
         group.reply(&failing, Reply::Fail(code));
         group.reply(&failing, Reply::Hold);
-        group.wait_for_calls(
-            &failing,
-            calls + 1,
-            "a call that fails must be retried until it succeeds",
-        );
+        group.wait_for_calls(&failing, calls + 1, RETRIED);
     }
     group.check_no_early_commit(Duration::ZERO);
 
@@ -255,6 +255,32 @@ fn a_failed_call_is_retried_before_anything_is_committed() {
     group.reply(&failing, Reply::Accept);
     group.wait_until_committed();
     check_dead_letters(&group, &[]);
+}
+
+#[test]
+fn a_failed_call_is_retried_with_a_new_deadline() {
+    const SLOW_CALL: Duration = Duration::from_secs(2);
+    let mut group = Group::create();
+    let [failing] = group.write_scans(0);
+    group.reply(&failing, Reply::Hold);
+    group.start_consumer();
+    group.wait_for_calls(&failing, 1, EXISTING_EVENTS);
+
+    note("The notifier holds that call for 2 seconds.");
+    group.run_for(SLOW_CALL);
+    group.reply(&failing, Reply::Fail(Code::Unavailable));
+    group.wait_for_calls(&failing, 4, RETRIED);
+
+    // A busy machine can delay one retry after its deadline has been set, but hardly all of them.
+    let deliveries = group.deliveries(&failing).iter();
+    let mut timeouts = deliveries.map(|it| it.timeout.unwrap_or_default());
+    let first = timeouts.next().unwrap_or_default();
+    let longest_retry = timeouts.max().unwrap_or_default();
+    check(
+        first.saturating_sub(longest_retry) < SLOW_CALL / 2,
+        "each retry must have its own deadline of 30 seconds",
+        format!("The first call had {first:.1?}, and no retry had more than {longest_retry:.1?}."),
+    );
 }
 
 #[test]
@@ -361,6 +387,29 @@ fn a_consumer_rejoins_after_losing_its_partitions() {
 }
 
 #[test]
+fn a_rebalance_during_a_retry_loses_no_event() {
+    let mut group = Group::create();
+    let [failing] = group.write_scans(0);
+    group.reply(&failing, Reply::Fail(Code::Unavailable));
+    group.start_consumer();
+    group.wait_for_calls(&failing, 2, RETRIED);
+
+    // The consumer may keep retrying, or stop and get the record again once it has rejoined.
+    group.remove_members();
+    group.check_no_early_commit(THREE_HEARTBEATS);
+
+    group.reply(&failing, Reply::Accept);
+    let expected = "an event whose retries a rebalance interrupts must still be processed";
+    group.wait(expected, |group| {
+        group.check_no_early_commit(Duration::ZERO);
+        if !group.is_processed(&failing) {
+            return Err(format!("Notify hasn't succeeded for {failing}"));
+        }
+        Ok(())
+    });
+}
+
+#[test]
 fn sigterm_lets_a_call_finish_and_commits_it() {
     let mut group = Group::create();
     let events: [_; 4] = group.write_scans(0);
@@ -394,11 +443,7 @@ fn sigterm_ends_the_retries_without_a_commit() {
     let [_, failing, _] = group.write_scans(0);
     group.reply(&failing, Reply::Fail(Code::Unavailable));
     let consumer = group.start_consumer();
-    group.wait_for_calls(
-        &failing,
-        2,
-        "a call that fails must be retried until it succeeds",
-    );
+    group.wait_for_calls(&failing, 2, RETRIED);
 
     group.signal(consumer, Signal::Term);
     group.expect_clean_exit(consumer);
@@ -456,6 +501,34 @@ fn poison_messages_become_dead_letters() {
 
     check_dead_letters(&group, &poison);
     check_acks(group.proxy(consumer));
+}
+
+#[test]
+fn poison_messages_keep_a_repeated_header() {
+    let mut group = Group::create();
+    let poison = RawRecord::from(Record::new("p1", "hello"))
+        .with_header("via", "Oslo")
+        .with_header("via", "Kiel");
+    group.write_raw(0, &[poison]);
+    note("That poison message has the headers via=Oslo and via=Kiel.");
+
+    group.start_consumer();
+    let expected = "a dead letter must have every header, even if a name is repeated";
+    let letter = group.wait(expected, |group| {
+        let mut letters = group.dead_letters.raw_records();
+        letters.pop().ok_or("There is no dead letter.".into())
+    });
+
+    let headers = letter.headers.iter();
+    let values: Vec<_> = headers
+        .filter(|(name, _)| name == b"via")
+        .map(|(_, value)| String::from_utf8_lossy(value))
+        .collect();
+    check(
+        values == ["Oslo", "Kiel"],
+        expected,
+        format!("Its values for via are {values:?}."),
+    );
 }
 
 #[test]

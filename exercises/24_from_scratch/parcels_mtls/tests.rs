@@ -219,6 +219,22 @@ fn the_common_name_does_not_count() {
 }
 
 #[test]
+fn only_the_clients_own_certificate_counts() {
+    let system = system();
+    let id = system.client.new_parcel();
+    let ca = &Pki::get().trusted;
+    let identity = ca.issue(&[SHOP]).with_certificate_of(&ca.issue(&[SCANNER]));
+
+    let expected = "a shop that also sends a scanner's certificate must not record scans";
+    let shop = system.client_with(Some(&identity));
+    let status = shop.send(scan(&id, Delivered, "Oslo")).status(expected);
+
+    // A library may already reject the extra certificate in the handshake.
+    let is_rejected = status.code == Code::PermissionDenied || !status.is_from_server;
+    check(is_rejected, expected, status);
+}
+
+#[test]
 fn a_denied_call_has_its_request_id() {
     let system = system();
     let scanner = client_named(&system, &[SCANNER]).with_metadata("x-request-id", "r42");

@@ -49,6 +49,17 @@ fn expect_open(client: &Client, id: &str, newest: &Stream, count: u32) {
     });
 }
 
+/// Returns a parcel with more scans than fit in the buffers of a stream that isn't being read.
+#[track_caller]
+fn parcel_with_long_history(client: &Client) -> String {
+    let id = client.new_parcel();
+    let request = scan(&id, InTransit, &"x".repeat(8000));
+    for call in [(); 100].map(|()| client.send(request.clone())) {
+        call.ok();
+    }
+    id
+}
+
 /// Checks the deadline that an estimate from `client` passes on.
 #[track_caller]
 fn expect_timeout(routing: &Routing, client: &Client, id: &str, limit: Duration, expected: &str) {
@@ -239,6 +250,26 @@ fn a_client_that_leaves_is_no_longer_a_watcher() {
 
     let last = client.send(scan(&id, Delivered, "Oslo")).ok();
     expect_scans_and_end(&remaining, &[last]);
+}
+
+#[test]
+fn a_slow_client_that_leaves_is_no_longer_a_watcher() {
+    let system = system();
+    let client = &system.client;
+    let id = parcel_with_long_history(client);
+
+    let slow_client = client.with_new_connection();
+    let slow = slow_client.send_paused(watch(&id, 0));
+    expect_open(client, &id, &slow, 1);
+    note("The client isn't reading, so the service is still sending the stored scans.");
+
+    slow.cancel();
+    expect_watchers(
+        client,
+        &id,
+        0,
+        "watchers must drop when a client cancels while it's behind",
+    );
 }
 
 #[test]
@@ -522,6 +553,29 @@ fn the_new_methods_return_the_request_id() {
 }
 
 #[test]
+fn concurrent_calls_keep_their_own_request_ids() {
+    let system = system();
+    let id = system.client.new_parcel();
+    let estimates = ["r1", "r2"].map(|request_id| {
+        let client = system.client.with_metadata("x-request-id", request_id);
+        let call = client.send(estimate(&id));
+        let plan = system.routing.call_for(&call);
+        (request_id, call, plan)
+    });
+
+    for (request_id, call, plan) in estimates {
+        plan.reply(ROUTE);
+
+        let actual = call.metadata("x-request-id");
+        check_eq(
+            actual.as_deref().unwrap_or("no x-request-id"),
+            request_id,
+            "calls that overlap must each get their own x-request-id back",
+        );
+    }
+}
+
+#[test]
 fn an_idle_service_exits_on_sigterm() {
     note("ROUTING_ADDR isn't set.");
     let service = Service::start(&[]);
@@ -569,11 +623,7 @@ fn a_call_that_cannot_end_does_not_prevent_the_exit() {
         ("ROUTING_TIMEOUT_MS", "4000".into()),
     ]);
     let client = &system.client;
-    let id = client.new_parcel();
-    let request = scan(&id, InTransit, &"x".repeat(8000));
-    for call in [(); 100].map(|()| client.send(request.clone())) {
-        call.ok();
-    }
+    let id = parcel_with_long_history(client);
 
     let stalled = client.with_new_connection().send_paused(watch(&id, 0));
     expect_open(client, &id, &stalled, 1);

@@ -6,11 +6,14 @@ use parcels_api::proto::{PlanRouteRequest, Route};
 use parcels_api::{
     Code, Demo, Dependency, ExportRequest, Incoming, Pki, Port, ROUTING, Routing, Rpc, SCANNER,
     Shared, Signal, Span, SpanKind, System, TraceContext, check, check_eq, create, estimate, fail,
-    get, health, note, scan, unique_id, wait,
+    get, health, note, scan, unique_id, wait, wait_up_to,
 };
 
 const ROUTE: Route = Route { hours: 36 };
 const SERVICE_NAME: &str = "tracking-eu";
+
+/// How long a service may take to give up on its collector, even on a busy machine.
+const FLUSH_ALLOWANCE: Duration = Duration::from_secs(14);
 
 fn system() -> Shared {
     System::shared(|| System::traced(vec![("OTEL_SERVICE_NAME", SERVICE_NAME.into())]))
@@ -539,6 +542,28 @@ fn the_last_spans_are_exported_before_the_service_exits() {
 }
 
 #[test]
+fn spans_are_exported_even_if_the_shutdown_times_out() {
+    let system = System::traced(vec![
+        no_scheduled_export(),
+        ("SHUTDOWN_TIMEOUT_MS", "200".into()),
+    ]);
+    let finished = TraceContext::random();
+    let id = system.client.with_trace(&finished).new_parcel();
+    let _held = system.routing.call_for(&system.client.send(estimate(&id)));
+    note("SHUTDOWN_TIMEOUT_MS is 200, and PlanRoute hangs.");
+
+    system.service.signal(Signal::Term);
+    system.service.expect_clean_exit();
+
+    let spans = system.collector.spans();
+    check(
+        spans.iter().any(|span| span.trace_id == finished.trace_id),
+        "the remaining spans must be exported even after SHUTDOWN_TIMEOUT_MS",
+        system.collector.summary(),
+    );
+}
+
+#[test]
 fn a_collector_that_hangs_does_not_prevent_a_clean_exit() {
     let collector = Dependency::<ExportRequest>::start();
     note("The collector never responds.");
@@ -552,6 +577,33 @@ fn a_collector_that_hangs_does_not_prevent_a_clean_exit() {
 
     let _held = collector.next_call("the service must export its remaining spans after SIGTERM");
     note("The service has 5 s to give up on this export.");
+    system.service.expect_clean_exit();
+}
+
+#[test]
+fn a_full_span_queue_does_not_prevent_a_clean_exit() {
+    let collector = Dependency::<ExportRequest>::start();
+    note("The collector never responds, and the queue only has room for 2 spans.");
+    let system = System::traced(vec![
+        endpoint(collector.address().port()),
+        ("OTEL_BSP_MAX_QUEUE_SIZE", "2".into()),
+        ("OTEL_BSP_MAX_EXPORT_BATCH_SIZE", "2".into()),
+        ("SHUTDOWN_TIMEOUT_MS", "60000".into()),
+    ]);
+    for _ in 0..20 {
+        system
+            .client
+            .send(create(&unique_id()))
+            .succeeds("a call while the span queue is full");
+    }
+
+    system.service.signal(Signal::Term);
+
+    wait_up_to(
+        FLUSH_ALLOWANCE,
+        "a service whose span queue is full must still exit within 5 s",
+        || system.service.process().wait(Duration::ZERO),
+    );
     system.service.expect_clean_exit();
 }
 
