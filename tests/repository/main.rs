@@ -22,6 +22,8 @@ mod markers;
 mod options_page;
 #[cfg(unix)]
 mod package;
+#[cfg(unix)]
+mod parcels;
 mod parts;
 mod reference;
 #[cfg(unix)]

@@ -176,6 +176,12 @@ DEEP_TESTS = (
         runs_in_ci=False,
     ),
     DeepTest("deep_from_scratch", runs_in_ci=False),
+    DeepTest(
+        "deep_parcels",
+        owns=("finished-projects/parcels/*", "tests/repository/parcels/*"),
+        uses=("kit/kafkabed/*", "kit/parcels-api/*"),
+        runs_in_ci=False,
+    ),
     DeepTest("deep_production", uses=PROJECTS, runs_in_ci=False),
     DeepTest("deep_server_stages", runs_in_ci=False),
     DeepTest(
