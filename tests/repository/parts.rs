@@ -6,7 +6,7 @@ use backlings_course::{Exercise, ExpectedFailure};
 use backlings_judge::markers::PARTIAL_SOLUTION;
 
 const LONGEST_STEP_MINUTES: u32 = 120;
-const LONGEST_JUNIOR_STEP_MINUTES: u32 = 90;
+const LONGEST_REQUIRED_STEP_MINUTES: u32 = 90;
 /// A longer exercise needs partial solutions that prove its parts.
 const LONGEST_UNPROVEN_MINUTES: u32 = 240;
 
@@ -26,7 +26,18 @@ fn no_step_of_junior_is_longer_than_90_minutes() {
     let exercises = steps.filter_map(|step| course.exercise(step.exercise()?));
 
     let versions = exercises.flat_map(Exercise::versions);
-    let too_long = versions.filter(|version| longest_step(version) > LONGEST_JUNIOR_STEP_MINUTES);
+    let too_long = versions.filter(|version| longest_step(version) > LONGEST_REQUIRED_STEP_MINUTES);
+    assert_eq!(Vec::from_iter(too_long.map(Exercise::dir)), [""; 0]);
+}
+
+#[test]
+fn only_a_stage_has_required_steps_of_more_than_90_minutes() {
+    let course = Course::official().unwrap();
+    let exercises = course.exercises().iter();
+    let required = exercises.filter(|it| !it.is_stage() && is_listed(&course, it));
+
+    let versions = required.flat_map(Exercise::versions);
+    let too_long = versions.filter(|version| longest_step(version) > LONGEST_REQUIRED_STEP_MINUTES);
     assert_eq!(Vec::from_iter(too_long.map(Exercise::dir)), [""; 0]);
 }
 
