@@ -60,15 +60,15 @@ fn assert_solution_passes(name: &str) {
 fn assert_variant_passes(name: &str) {
     let course = Course::from_dir(root()).unwrap();
     let stage = course.exercise(name).unwrap();
-    assert_passes(&course, stage, variant(&course, stage), None);
+    let solution = course.solution(stage).unwrap();
+    assert_passes(&course, stage, variant(stage, solution), None);
 }
 
-/// Applies the diffs in `variants/STAGE` to the stage's solution, in the order of their names.
-fn variant(course: &Course, stage: &Exercise) -> Vec<File> {
+/// Applies the diffs in `variants/STAGE` to one of the stage's references, in the order of their names.
+fn variant(stage: &Exercise, mut answer: Vec<File>) -> Vec<File> {
     let mut paths = BTreeSet::new();
     let dir = format!("tests/repository/variants/{}", stage.name);
     files(&dir, &mut paths);
-    let mut answer = course.solution(stage).unwrap();
     for path in paths {
         let text = fs::read_to_string(root().join(&path)).unwrap();
         // Each file starts with a description of its choices.
@@ -85,9 +85,19 @@ fn the_variants_apply_to_the_reference() {
     let course = Course::from_dir(root()).unwrap();
     for name in ["conduit_limits", "conduit_game_day", "httpd_bodies"] {
         let stage = course.exercise(name).unwrap();
-        let changed = variant(&course, stage) != course.solution(stage).unwrap();
+        let solution = course.solution(stage).unwrap();
+        let changed = variant(stage, solution.clone()) != solution;
         assert!(changed, "the variant of {name} changes nothing");
     }
+}
+
+#[test]
+fn the_variant_of_raftkv_applies_to_the_go_reference() {
+    let course = Course::from_dir(root()).unwrap();
+    let stage = course.exercise("raftkv_snapshots").unwrap();
+    let reference = course.reference_after(stage, Language::Go).unwrap();
+    let changed = variant(stage, reference.clone()) != reference;
+    assert!(changed, "the variant changes nothing");
 }
 
 /// Runs a stage's tests and its regression tests on the reference in any language, whereas
@@ -154,6 +164,16 @@ fn deep_flask_sample_passes_on_real_servers() {
 #[ignore = "deep tier"]
 fn deep_variant_of_httpd_passes() {
     assert_variant_passes("httpd_bodies");
+}
+
+/// The last stage's regression tests are those of the other five.
+#[test]
+#[ignore = "deep tier"]
+fn deep_variant_of_raftkv_passes() {
+    let course = Course::from_dir(root()).unwrap();
+    let stage = course.exercise("raftkv_snapshots").unwrap();
+    let reference = course.reference_after(stage, Language::Go).unwrap();
+    assert_passes(&course, stage, variant(stage, reference), None);
 }
 
 #[test]

@@ -5,7 +5,8 @@ scenario that has stopped testing anything. The references have different design
 
 - Python appends a no-op, pipelines, and puts reads in the log.
 - Rust has no no-op, batches on a timer, and resends entries until they are acknowledged.
-- Go has pre-vote, leader stickiness, check-quorum, probing and a read index.
+- Go has probing and a read index. It runs here with the diff in `VARIANT`, which adds
+  pre-vote, leader stickiness and check-quorum.
 """
 
 import json
@@ -20,6 +21,7 @@ from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
 TARGET = ROOT / "target/raft-references"
+VARIANT = ROOT / "tests/repository/variants/raftkv_snapshots/01_pre_vote.diff"
 NODES = ["n1", "n2", "n3"]
 
 Json = dict[str, Any]
@@ -33,6 +35,7 @@ def build(language: str) -> list[str]:
     if language == "python":
         return [sys.executable, str(project / "main.py")]
     if language == "go":
+        subprocess.check_call(["git", "apply", VARIANT], cwd=project)
         subprocess.check_call(["go", "build", "-buildvcs=false", "-o", "node"], cwd=project)
         return [str(project / "node")]
     (project / "manifest.toml").rename(project / "Cargo.toml")

@@ -129,7 +129,9 @@ DEEP_TESTS = (
     ),
     DeepTest("deep_orders_references", uses=("kit/ordersbed/*",)),
     DeepTest(
-        "deep_raft", owns=("kit/raftbed/*", "finished-projects/raftkv/*", "tools/checks/raft_*")
+        "deep_raft",
+        owns=("kit/raftbed/*", "finished-projects/raftkv/*", "tools/checks/raft_*"),
+        uses=("*/variants/raftkv_*",),
     ),
     DeepTest(
         "deep_reference_servers",
@@ -167,6 +169,11 @@ DEEP_TESTS = (
     DeepTest("deep_references"),
     DeepTest("deep_stage_of_part"),
     DeepTest("deep_variant_of_httpd", owns=("*/variants/httpd_*", "exercises/*/httpd_*/tests.rs")),
+    DeepTest(
+        "deep_variant_of_raftkv",
+        owns=("*/variants/raftkv_*", "exercises/*/raftkv_*/tests.rs"),
+        uses=("kit/raftbed/*",),
+    ),
     DeepTest("deep_variant_of_part_1", owns=("*/variants/conduit_limits/*",)),
     DeepTest("deep_flask_sample"),
     DeepTest(

@@ -6,44 +6,14 @@ func (r *Raft) resetElectionTimer() {
 	r.deadline = r.host.Now + electionTimeout + r.host.Random%electionTimeout
 }
 
-// startPreVote asks whether an election could succeed, without raising the term.
-// A node that was cut off therefore doesn't depose the leader when it returns.
-func (r *Raft) startPreVote() {
-	r.leader = ""
-	r.preVotes = map[string]bool{r.id: true}
-	r.resetElectionTimer()
-	r.askPeers(Message{Type: msgPreVote, NextTerm: r.term + 1})
-}
-
-func (r *Raft) askPeers(m Message) {
-	m.Index, m.LogTerm = r.log.LastIndex(), r.log.LastTerm()
-	for _, peer := range r.peers {
-		r.send(peer, m)
-	}
-}
-
-func (r *Raft) handlePreVote(from string, m Message) {
-	hasLeader := r.role == leader || (r.leader != "" && r.host.Now < r.heardAt+electionTimeout)
-	ok := m.NextTerm > r.term && !hasLeader && r.isUpToDate(m)
-	r.send(from, Message{Type: msgPreVoteResponse, NextTerm: m.NextTerm, OK: ok})
-}
-
-func (r *Raft) handlePreVoteResponse(from string, m Message) {
-	if r.preVotes == nil || m.NextTerm != r.term+1 || !m.OK {
-		return
-	}
-	r.preVotes[from] = true
-	if len(r.preVotes) >= r.majority() {
-		r.startElection()
-	}
-}
-
 func (r *Raft) startElection() {
 	r.setVote(r.term+1, r.id)
-	r.role, r.preVotes = candidate, nil
+	r.role, r.leader = candidate, ""
 	r.votes = map[string]bool{}
 	r.resetElectionTimer()
-	r.askPeers(Message{Type: msgVote})
+	for _, peer := range r.peers {
+		r.send(peer, Message{Type: msgVote, Index: r.log.LastIndex(), LogTerm: r.log.LastTerm()})
+	}
 	r.countVote(r.id)
 }
 
@@ -79,31 +49,11 @@ func (r *Raft) countVote(voter string) {
 
 func (r *Raft) becomeLeader() {
 	log.Printf("won term %d", r.term)
-	r.role, r.leader, r.preVotes = leader, r.id, nil
-	r.startQuorumCheck()
+	r.role, r.leader = leader, r.id
 	r.progress = map[string]*progress{}
 	for _, peer := range r.peers {
 		r.progress[peer] = &progress{next: r.log.LastIndex() + 1, probing: true}
 	}
 	// Committing a no-op also commits whatever earlier leaders left (section 8).
 	r.Propose(nil)
-}
-
-func (r *Raft) startQuorumCheck() {
-	r.responded = map[string]bool{r.id: true}
-	r.checkAt = r.host.Now + 2*electionTimeout
-}
-
-// checkQuorum reports whether the leader still hears from a majority. One that
-// doesn't would block its followers' pre-votes without making any progress itself.
-func (r *Raft) checkQuorum() bool {
-	if r.host.Now < r.checkAt {
-		return true
-	}
-	ok := len(r.responded) >= r.majority()
-	if !ok {
-		log.Printf("lost contact with the majority in term %d", r.term)
-	}
-	r.startQuorumCheck()
-	return ok
 }

@@ -2,14 +2,12 @@ package main
 
 // The types of messages.
 const (
-	msgPreVote         = "pre_vote"
-	msgPreVoteResponse = "pre_vote_response"
-	msgVote            = "vote"
-	msgVoteResponse    = "vote_response"
-	msgAppend          = "append"
-	msgAppendResponse  = "append_response"
-	msgStaleTerm       = "stale_term" // carries nothing but the newer term
-	msgSnapshot        = "snapshot"
+	msgVote           = "vote"
+	msgVoteResponse   = "vote_response"
+	msgAppend         = "append"
+	msgAppendResponse = "append_response"
+	msgStaleTerm      = "stale_term" // carries nothing but the newer term
+	msgSnapshot       = "snapshot"
 )
 
 // Message is what nodes send each other. Each type uses some of the fields.
@@ -17,8 +15,6 @@ type Message struct {
 	Type string `json:"type"`
 	Term int    `json:"term"`
 	OK   bool   `json:"ok,omitempty"`
-	// In a pre-vote and its response, the term that the election would have.
-	NextTerm int `json:"next_term,omitempty"`
 
 	// A candidate's last entry, or the entry before Entries. In the response to an
 	// append, the index up to which the logs match, or the one that was rejected.

@@ -12,8 +12,7 @@ const (
 	electionTimeout   = 150
 )
 
-// Raft implements the paper by Ongaro and Ousterhout (2014), with pre-vote and
-// check-quorum from Ongaro's dissertation.
+// Raft implements the paper by Ongaro and Ousterhout (2014).
 type Raft struct {
 	host  *Host
 	id    string
@@ -27,17 +26,13 @@ type Raft struct {
 	// Volatile state.
 	role        string
 	leader      string
-	heardAt     int64           // when the leader's latest message arrived
-	deadline    int64           // of a leader's next heartbeat, or any other node's election
-	preVotes    map[string]bool // nil unless a pre-vote is in progress
+	deadline    int64 // of a leader's next heartbeat, or any other node's election
 	votes       map[string]bool
 	commitIndex int
 
 	// The leader's state.
-	responded map[string]bool // who has responded since the last quorum check
-	checkAt   int64
-	progress  map[string]*progress
-	round     int
+	progress map[string]*progress
+	round    int
 }
 
 type storedVote struct {
@@ -71,14 +66,13 @@ func (r *Raft) Start() {
 
 // Tick handles a timer event.
 func (r *Raft) Tick() {
-	switch {
-	case r.host.Now < r.deadline:
-	case r.role != leader:
-		r.startPreVote()
-	case r.checkQuorum():
+	if r.host.Now < r.deadline {
+		return
+	}
+	if r.role == leader {
 		r.broadcast()
-	default:
-		r.becomeFollower("")
+	} else {
+		r.startElection()
 	}
 }
 
@@ -89,10 +83,6 @@ func (r *Raft) Step(from string, m Message) {
 		r.becomeFollower("")
 	}
 	switch m.Type {
-	case msgPreVote:
-		r.handlePreVote(from, m)
-	case msgPreVoteResponse:
-		r.handlePreVoteResponse(from, m)
 	case msgVote:
 		r.handleVote(from, m)
 	case msgVoteResponse:
@@ -124,5 +114,5 @@ func (r *Raft) becomeFollower(of string) {
 	if r.role == leader {
 		r.resetElectionTimer()
 	}
-	r.role, r.leader, r.preVotes = follower, of, nil
+	r.role, r.leader = follower, of
 }

@@ -53,7 +53,6 @@ func (r *Raft) handleAppendResponse(from string, m Message) {
 	if r.role != leader || m.Term != r.term {
 		return
 	}
-	r.responded[from] = true
 	p := r.progress[from]
 	p.round = max(p.round, m.Round)
 	switch {
@@ -97,7 +96,6 @@ func (r *Raft) acceptLeader(from string, m Message) bool {
 		return false
 	}
 	r.becomeFollower(from)
-	r.heardAt = r.host.Now
 	r.resetElectionTimer()
 	return true
 }
