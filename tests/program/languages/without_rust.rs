@@ -402,7 +402,7 @@ fn an_optional_exercise_leads_back_to_the_first_pending_one() {
     let mut watch = project.command(&["watch", "rust_only"]);
     watch.env("PATH", project.path());
     let terminal = Terminal::run(&project.workspace(), watch);
-    terminal.wait_for_text("You can skip this exercise. Press n to return to your roadmap");
+    terminal.wait_for_text("n to return to your roadmap");
     terminal.send("n");
     terminal.wait_for_text("exercise 2/2");
 }
