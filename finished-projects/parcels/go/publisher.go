@@ -3,8 +3,10 @@ package main
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"os"
+	"sync"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -16,13 +18,18 @@ import (
 	pb "parcels/parcelspb"
 )
 
+var errDeliveryTimeout = errors.New("the broker didn't acknowledge the record in time")
+
 // publisher writes records to Kafka.
 type publisher struct {
-	client  *kgo.Client
+	options []kgo.Opt
 	timeout time.Duration
+
+	mu     sync.Mutex
+	client *kgo.Client
 }
 
-func newPublisher() (*publisher, error) {
+func newPublisher(extraOptions ...kgo.Opt) (*publisher, error) {
 	timeout, err := millisecondsSetting("KAFKA_TIMEOUT_MS", "5000")
 	if err != nil {
 		return nil, err
@@ -30,17 +37,22 @@ func newPublisher() (*publisher, error) {
 
 	// By default, franz-go hashes keys with murmur2, as the Java client does.
 	// It's also idempotent, so the broker recognizes a retry and doesn't store it again.
-	client, err := kgo.NewClient(
+	options := []kgo.Opt{
 		kgo.SeedBrokers(os.Getenv("KAFKA_BROKERS")),
 		kgo.DefaultProduceTopic(os.Getenv("KAFKA_TOPIC")),
 		kgo.RequiredAcks(kgo.AllISRAcks()),
 		// A retry may wait for new metadata, which by default takes up to 5 seconds.
-		kgo.MetadataMinAge(250*time.Millisecond),
-	)
+		kgo.MetadataMinAge(250 * time.Millisecond),
+		// Otherwise, Close may spend a second on sending metrics to a broker that is gone.
+		kgo.DisableClientMetrics(),
+	}
+	options = append(options, extraOptions...)
+
+	client, err := kgo.NewClient(options...)
 	if err != nil {
 		return nil, fmt.Errorf("creating the Kafka producer: %w", err)
 	}
-	return &publisher{client: client, timeout: timeout}, nil
+	return &publisher{options: options, timeout: timeout, client: client}, nil
 }
 
 func (p *publisher) publish(ctx context.Context, parcelID string, scan *pb.Scan) error {
@@ -70,26 +82,48 @@ func (p *publisher) publish(ctx context.Context, parcelID string, scan *pb.Scan)
 
 // send waits until the broker has acknowledged the record.
 func (p *publisher) send(ctx context.Context, record *kgo.Record) error {
-	// The record may be stored even if the caller gives up, so we still need the result.
-	ctx = context.WithoutCancel(ctx)
-
-	// When this context ends, the client drops the record unless it has been sent.
-	ctx, cancel := context.WithTimeout(ctx, p.timeout)
-	defer cancel()
-
+	client := p.currentClient()
 	result := make(chan error, 1)
-	p.client.Produce(ctx, record, func(_ *kgo.Record, err error) { result <- err })
+	client.Produce(ctx, record, func(_ *kgo.Record, err error) { result <- err })
 
-	// Once a record has been sent, an idempotent client retries it until the broker
-	// responds, whatever its timeout is. ProduceSync would wait for all of that.
+	// Once franz-go has written a record to a connection, even a dead one, it ignores every
+	// timeout and retries until the broker responds. Later records wait behind that one.
 	select {
 	case err := <-result:
 		return err
-	case <-ctx.Done():
-		return ctx.Err()
+	case <-time.After(p.timeout):
+		return errors.Join(errDeliveryTimeout, p.replaceClient(client))
 	}
 }
 
+func (p *publisher) currentClient() *kgo.Client {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	return p.client
+}
+
+// replaceClient drops the records of a client that is stuck, so that it can't send them after
+// the outage. AllowIdempotentProduceCancellation would drop them too, but it reuses their
+// sequence numbers, so the broker could discard a new record as a duplicate.
+func (p *publisher) replaceClient(stuck *kgo.Client) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	if p.client != stuck {
+		return nil // Another record timed out first.
+	}
+
+	client, err := kgo.NewClient(p.options...)
+	if err != nil {
+		return err
+	}
+
+	stuck.Close()
+	p.client = client
+	return nil
+}
+
 func (p *publisher) close() {
-	p.client.Close()
+	p.currentClient().Close()
 }

@@ -54,6 +54,7 @@ class ScanConsumer:
                 logger.warning("polling failed: %s", record.error())
                 continue
 
+            drop_unreadable_headers(record)
             with tracer.start_as_current_span(
                 f"process {record.topic()}",
                 context=trace_context(record),
@@ -104,6 +105,15 @@ def decode(record: Message) -> pb.ScanEvent:
     if not event.event_id or not event.parcel_id or not event.HasField("scan"):
         raise PoisonMessage("event_id, parcel_id and scan are required")
     return event
+
+
+def drop_unreadable_headers(record: Message) -> None:
+    """A name that isn't UTF-8 would otherwise crash every consumer that gets the record."""
+    try:
+        record.headers()
+    except (SystemError, UnicodeDecodeError):
+        logger.warning("dropping the headers of offset %s", record.offset())
+        record.set_headers([])
 
 
 def trace_context(record: Message) -> Context:

@@ -32,6 +32,8 @@ def create_producer() -> Producer:
             "delivery.timeout.ms": int(os.environ.get("KAFKA_TIMEOUT_MS", "5000")),
             # By default, noticing that the broker is back can take 10 seconds.
             "reconnect.backoff.max.ms": 500,
+            # The default is below the broker's limit, so a dead letter could exceed it.
+            "message.max.bytes": 10_000_000,
         }
     )
 
@@ -70,8 +72,7 @@ class Publisher:
             on_delivery=lambda error, _: report.set_result(error),
         )
 
-        # So far, the record is only in a queue. Without the shield, a canceled call
-        # would cancel the future, and the callback would raise an exception in `poll`.
-        error = await asyncio.shield(asyncio.wrap_future(report))
+        # So far, the record is only in a queue.
+        error = await asyncio.wrap_future(report)
         if error is not None:
             raise KafkaException(error)

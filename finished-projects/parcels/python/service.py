@@ -64,21 +64,34 @@ class Tracking(TrackingServicer):
             )
 
         # Other calls run during the wait for Kafka, and must not take the same number.
-        async with parcel.scan_lock:
-            if parcel.is_delivered():
-                await context.abort(StatusCode.FAILED_PRECONDITION, "already delivered")
+        # A caller that gives up leaves the line, because gRPC cancels this task.
+        await parcel.scan_lock.acquire()
+        if parcel.is_delivered():
+            parcel.scan_lock.release()
+            await context.abort(StatusCode.FAILED_PRECONDITION, "already delivered")
 
-            scan = parcel.next_scan(request)
-            try:
-                if self.publisher:
-                    await self.publisher.publish(parcel.parcel_id, scan)
-            except PUBLISH_ERRORS as error:
-                logger.warning("publishing a scan failed: %s", error)
-                await context.abort(StatusCode.UNAVAILABLE, "Kafka is unavailable")
+        # From here on, the record may be stored even if the caller gives up.
+        # A shielded task keeps running, so the parcel agrees with the topic.
+        scan = parcel.next_scan(request)
+        parcel.write = asyncio.create_task(self.append_scan(parcel, scan))
+        parcel.write.add_done_callback(lambda _: parcel.scan_lock.release())
 
-            # Append last, so that nobody sees a scan that Kafka doesn't have.
-            parcel.append(scan)
+        is_stored = await asyncio.shield(parcel.write)
+        if not is_stored:
+            await context.abort(StatusCode.UNAVAILABLE, "the scan could not be stored")
         return scan
+
+    async def append_scan(self, parcel: TrackedParcel, scan: pb.Scan) -> bool:
+        try:
+            if self.publisher:
+                await self.publisher.publish(parcel.parcel_id, scan)
+        except PUBLISH_ERRORS as error:
+            logger.warning("publishing a scan failed: %s", error)
+            return False
+
+        # Append last, so that nobody sees a scan that Kafka doesn't have.
+        parcel.append(scan)
+        return True
 
     async def WatchParcel(
         self, request: pb.WatchParcelRequest, context: Context

@@ -12,6 +12,8 @@ class TrackedParcel:
         self.scans: list[pb.Scan] = []
         # Only writers take this lock, so readers never wait for Kafka.
         self.scan_lock = asyncio.Lock()
+        # The latest scan's task, to which the event loop only has a weak reference.
+        self.write: asyncio.Task[bool] | None = None
         # Each open stream has an event that wakes it up.
         self.watchers: set[asyncio.Event] = set()
 

@@ -1,5 +1,6 @@
 //! The client of the notifier.
 
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
 use opentelemetry::Context;
@@ -57,5 +58,8 @@ impl Notifier {
 
 fn trace_of(record: &BorrowedMessage<'_>) -> Context {
     let headers = record.headers().into_iter().flat_map(Headers::iter);
-    telemetry::extract(headers.map(|header| (header.key, header.value.unwrap_or_default())))
+    let pairs = headers.map(|header| (header.key, header.value.unwrap_or_default()));
+
+    // rdkafka panics on a name that isn't UTF-8, which would crash every consumer of this record.
+    catch_unwind(AssertUnwindSafe(|| telemetry::extract(pairs))).unwrap_or_default()
 }

@@ -32,6 +32,8 @@ impl Publisher {
             // A timeout around `send` would leave the record in the queue, to be sent later.
             .set("delivery.timeout.ms", timeout_ms)
             .set("reconnect.backoff.max.ms", "1000")
+            // The default is below the broker's limit, so a dead letter could exceed it.
+            .set("message.max.bytes", "10000000")
             .create()?;
 
         Ok(Self { producer, topic })

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
 use opentelemetry::context::FutureExt as _;
-use tokio::sync::mpsc;
+use tokio::sync::{OwnedMutexGuard, mpsc};
 use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::sync::CancellationToken;
 use tonic::{Request, Response, Status};
@@ -92,9 +92,13 @@ impl Tracking for TrackingService {
             return Err(Status::invalid_argument("status and location are required"));
         }
 
-        // tonic drops this future if the caller gives up, but the record may still be stored.
+        // Scans take turns, or two of them could get the same sequence number.
+        // A caller that gives up leaves the line, because tonic drops this future.
+        let turn = Arc::clone(&parcel.turn).lock_owned().await;
+
+        // From here on, the record may be stored even if the caller gives up.
         // A task keeps running, so the parcel agrees with the topic.
-        let append = append_scan(parcel, request, self.publisher.clone());
+        let append = append_scan(parcel, turn, request, self.publisher.clone());
         // A new task doesn't inherit the current span.
         let task = tokio::spawn(append.with_current_context());
 
@@ -153,15 +157,13 @@ impl Tracking for TrackingService {
     }
 }
 
+/// Ends the turn when it returns. Readers don't need one, so they never wait for the broker.
 async fn append_scan(
     parcel: Arc<TrackedParcel>,
+    _turn: OwnedMutexGuard<()>,
     request: pb::RecordScanRequest,
     publisher: Option<Publisher>,
 ) -> Result<pb::Scan, Status> {
-    // Scans take turns, or two of them could get the same sequence number.
-    // Readers don't take this lock, so they never wait for the broker.
-    let _turn = parcel.turn.lock().await;
-
     let previous = parcel.last_scan().unwrap_or_default();
     if previous.status() == pb::ScanStatus::Delivered {
         return Err(Status::failed_precondition("already delivered"));

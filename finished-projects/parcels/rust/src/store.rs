@@ -1,5 +1,7 @@
 //! The state of one parcel.
 
+use std::sync::Arc;
+
 use tokio::sync::{Mutex, mpsc, watch};
 use tonic::Status;
 
@@ -9,7 +11,7 @@ pub struct TrackedParcel {
     pub id: String,
     pub destination: String,
     /// Held from checking a scan until appending it.
-    pub turn: Mutex<()>,
+    pub turn: Arc<Mutex<()>>,
     /// A watch channel is a shared value that wakes up its receivers, one for each open stream.
     scans: watch::Sender<Vec<pb::Scan>>,
 }
@@ -19,7 +21,7 @@ impl TrackedParcel {
         Self {
             id,
             destination,
-            turn: Mutex::default(),
+            turn: Arc::default(),
             scans: watch::Sender::default(),
         }
     }
