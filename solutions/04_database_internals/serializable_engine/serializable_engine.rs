@@ -64,13 +64,16 @@ impl Engine {
     /// Replays the log.
     fn replay(&mut self) -> io::Result<()> {
         let bytes = self.log.read()?;
-        let mut end = 0;
-        while let Some((commits, len)) = decode(&bytes[end..]) {
+        let mut valid_len = 0;
+        while let Some((commits, len)) = decode(&bytes[valid_len..]) {
             commits.into_iter().for_each(|commit| self.apply(commit));
-            end += len;
+            valid_len += len;
         }
-        if end < bytes.len() {
-            self.log.truncate(end as u64)?;
+
+        // Cut off a torn record. Otherwise, the next replay would stop there and miss later
+        // commits.
+        if valid_len < bytes.len() {
+            self.log.truncate(valid_len as u64)?;
             self.log.sync()?;
         }
         Ok(())
@@ -100,6 +103,8 @@ impl Engine {
         if let Some(own) = tx.writes.get(key) {
             return own.clone();
         }
+
+        // Record the read even if the key doesn't exist, because a concurrent insert is a conflict.
         tx.reads.insert(key.into());
         self.at_snapshot(tx, self.versions.get(key)?)
     }
@@ -118,11 +123,18 @@ impl Engine {
         let mut found: Writes = versions
             .map(|(key, versions)| (key.clone(), self.at_snapshot(tx, versions)))
             .collect();
-        let own = tx.writes.range(range.clone());
-        found.extend(own.map(|(key, value)| (key.clone(), value.clone())));
+
+        // The transaction's own writes override the snapshot.
+        let own_writes = tx.writes.range(range.clone());
+        found.extend(own_writes.map(|(key, value)| (key.clone(), value.clone())));
+
+        // Record the range, not the keys found, so that an insert into it (a phantom) is a
+        // conflict.
         tx.scans.push(range);
-        let found = found.into_iter();
+
+        // Leave out the deleted keys.
         found
+            .into_iter()
             .filter_map(|(key, value)| Some((key, value?)))
             .collect()
     }
@@ -131,45 +143,56 @@ impl Engine {
     /// After a disk error, the engine must be reopened.
     pub fn commit_batch(&mut self, batch: Vec<Tx>) -> io::Result<Vec<Result<CommitTs, Conflict>>> {
         let mut commits: Vec<Commit> = Vec::new();
-        let mut written = BTreeSet::new();
+        let mut written_in_batch = BTreeSet::new();
         let mut results = Vec::new();
+
         for tx in batch {
-            results.push(if tx.writes.is_empty() {
-                Ok(tx.snapshot)
-            } else if self.conflicts(&tx, &written) {
-                Err(Conflict)
+            if tx.writes.is_empty() {
+                // A read-only transaction is serialized at its snapshot, so it can't conflict.
+                results.push(Ok(tx.snapshot));
+            } else if self.conflicts(&tx, &written_in_batch) {
+                results.push(Err(Conflict));
             } else {
                 let ts = self.last + 1 + commits.len() as CommitTs;
-                written.extend(tx.writes.keys().cloned());
+                written_in_batch.extend(tx.writes.keys().cloned());
                 commits.push(Commit {
                     ts,
                     writes: tx.writes,
                 });
-                Ok(ts)
-            });
+                results.push(Ok(ts));
+            }
         }
+
+        // Group commit: the batch shares one sync. It is also one record, so a crash can't keep
+        // part of a transaction.
         if !commits.is_empty() {
             self.log.append(&encode(&commits))?;
             self.log.sync()?;
         }
+
+        // The commits become visible only once they are durable.
         commits.into_iter().for_each(|commit| self.apply(commit));
         Ok(results)
     }
 
     /// Returns whether anything that a transaction read has since been written, by an earlier
     /// commit or within its own batch.
-    fn conflicts(&self, tx: &Tx, written: &BTreeSet<String>) -> bool {
-        let is_new = |versions: &Vec<(CommitTs, Option<String>)>| {
+    fn conflicts(&self, tx: &Tx, written_in_batch: &BTreeSet<String>) -> bool {
+        let changed_since_snapshot = |versions: &Vec<(CommitTs, Option<String>)>| {
             versions.last().is_some_and(|(ts, _)| *ts > tx.snapshot)
         };
-        let mut reads = tx.reads.iter();
-        let mut scans = tx.scans.iter();
-        reads.any(|key| written.contains(key) || self.versions.get(key).is_some_and(is_new))
-            || scans.any(|range| {
-                let mut versions = self.versions.range(range.clone());
-                let mut written = written.range(range.clone());
-                written.next().is_some() || versions.any(|(_, versions)| is_new(versions))
-            })
+
+        let key_changed = |key: &String| {
+            written_in_batch.contains(key)
+                || self.versions.get(key).is_some_and(changed_since_snapshot)
+        };
+        let range_changed = |range: &Range<String>| {
+            let mut stored = self.versions.range(range.clone());
+            written_in_batch.range(range.clone()).next().is_some()
+                || stored.any(|(_, versions)| changed_since_snapshot(versions))
+        };
+
+        tx.reads.iter().any(key_changed) || tx.scans.iter().any(range_changed)
     }
 }
 
