@@ -30,6 +30,7 @@ impl Flight {
 
     fn finish(&self, result: Loaded) {
         *self.result.lock().unwrap() = Some(result);
+        // Every follower is waiting for this one result.
         self.done.notify_all();
     }
 }
@@ -51,20 +52,27 @@ impl Cache {
         match entries.get(key).cloned() {
             Some(Entry::Cached(value)) => return Ok(value),
             Some(Entry::Leased(flight)) => {
+                // Wait without the cache's lock, which the leader needs in order to finish.
                 drop(entries);
                 return flight.wait();
             }
             None => {}
         }
+
+        // The miss and the new lease share one critical section, so only one caller becomes the
+        // leader. The loader then runs without the lock.
         let flight = Arc::new(Flight::default());
         entries.insert(key.into(), Entry::Leased(flight.clone()));
         drop(entries);
 
+        // An uncaught panic would leave the followers waiting forever.
         let result = match catch_unwind(AssertUnwindSafe(loader)) {
             Ok(result) => result.map_err(LoadError::Failed),
             Err(_) => Err(LoadError::Panicked),
         };
 
+        // If the lease was revoked, the value may be stale, and the entry may belong to a newer
+        // load.
         let mut entries = self.entries.lock().unwrap();
         if let Some(Entry::Leased(lease)) = entries.get(key)
             && Arc::ptr_eq(lease, &flight)
@@ -74,11 +82,14 @@ impl Cache {
                 Err(_) => entries.remove(key),
             };
         }
+
+        // Wake the followers last, so that one that retries doesn't find this load's lease again.
         flight.finish(result.clone());
         result
     }
 
     pub fn invalidate(&self, key: &str) {
+        // Removing a lease revokes it, so later callers start a new load instead of following.
         self.entries.lock().unwrap().remove(key);
     }
 }

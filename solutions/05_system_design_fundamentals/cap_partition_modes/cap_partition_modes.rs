@@ -85,6 +85,7 @@ impl Replica {
     pub fn request(&mut self, request: Request, context: &mut Context<Message>) {
         match self.mode {
             Mode::Ap => {
+                // Asking no other replica keeps this one available, but the value may be stale.
                 let chosen = self.choose(request, context.id());
                 self.finish(request, chosen);
             }
@@ -97,6 +98,7 @@ impl Replica {
                     chosen: None,
                     heard: BTreeSet::new(),
                 });
+                // Any two majorities overlap, so the replies reveal the latest completed write.
                 context.broadcast(Message::Query(self.number));
             }
         }
@@ -104,19 +106,24 @@ impl Replica {
 
     fn receive(&mut self, from: NodeId, message: Message, context: &mut Context<Message>) {
         match message {
-            Message::Sync(other) => self.keep(other),
+            Message::Sync(other) => self.keep_if_newer(other),
             Message::Query(number) => context.send(from, Message::Value(number, self.copy)),
             Message::Store(number, other) => {
-                self.keep(other);
+                self.keep_if_newer(other);
                 context.send(from, Message::Stored(number));
             }
             Message::Value(number, other) => {
-                self.keep(other);
-                let querying = self
+                self.keep_if_newer(other);
+
+                let is_querying = self
                     .pending
                     .as_ref()
                     .is_some_and(|pending| pending.chosen.is_none());
-                if querying && let Some(mut pending) = self.count(from, number, context.nodes()) {
+                if is_querying
+                    && let Some(mut pending) = self.record_reply(from, number, context.nodes())
+                {
+                    // A read stores its value on a majority too. Otherwise, a later read could ask
+                    // a different majority and return an older value.
                     let chosen = self.choose(pending.request, context.id());
                     pending.chosen = Some(chosen);
                     pending.heard.clear();
@@ -126,7 +133,7 @@ impl Replica {
             }
             Message::Stored(number) => {
                 if let Some(chosen) = self.pending.as_ref().and_then(|pending| pending.chosen)
-                    && let Some(pending) = self.count(from, number, context.nodes())
+                    && let Some(pending) = self.record_reply(from, number, context.nodes())
                 {
                     self.finish(pending.request, chosen);
                 }
@@ -140,11 +147,14 @@ impl Replica {
             Mode::Ap => context.broadcast(Message::Sync(self.copy)),
             Mode::Cp => {
                 let Some(pending) = &self.pending else { return };
+
                 if context.now() >= pending.deadline {
                     self.pending = None;
                     self.answer = Some(Answer::Unavailable);
                     return;
                 }
+
+                // The message or its reply may have been lost, so send it again.
                 context.broadcast(match pending.chosen {
                     None => Message::Query(self.number),
                     Some(chosen) => Message::Store(self.number, chosen),
@@ -153,28 +163,34 @@ impl Replica {
         }
     }
 
-    fn keep(&mut self, other: Versioned) {
+    fn keep_if_newer(&mut self, other: Versioned) {
+        // The writer's ID breaks a tie between counters, so all replicas pick the same value.
         if other.version > self.copy.version {
             self.copy = other;
         }
     }
 
+    /// Returns the value that a request reads or writes.
+    ///
     /// A write is applied locally right away, so its version is never reused, even if the write
     /// times out.
     fn choose(&mut self, request: Request, id: NodeId) -> Versioned {
         if let Request::Write(value) = request {
             let version = (self.copy.version.0 + 1, id);
-            self.keep(Versioned { version, value });
+            self.keep_if_newer(Versioned { version, value });
         }
         self.copy
     }
 
     /// Counts a reply. Once the current phase has a majority, removes and returns the pending
     /// request.
-    fn count(&mut self, from: NodeId, number: u64, replicas: usize) -> Option<Pending> {
+    fn record_reply(&mut self, from: NodeId, number: u64, replicas: usize) -> Option<Pending> {
+        // A late reply to an earlier request says nothing about this one.
         if number != self.number {
             return None;
         }
+
+        // The set ignores duplicate replies. This replica isn't in it, so it counts as one more.
         self.pending.as_mut()?.heard.insert(from);
         self.pending
             .take_if(|pending| (pending.heard.len() + 1) * 2 > replicas)

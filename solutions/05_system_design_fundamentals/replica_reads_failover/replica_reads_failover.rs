@@ -59,19 +59,24 @@ pub struct Replica {
 impl Replica {
     /// Handles an `Append` and returns the response.
     pub fn on_append(&mut self, epoch: u64, log: Vec<Entry>, confirmed: usize) -> Message {
+        // Fencing: a deposed leader gets no more acknowledgments, and learns of the newer epoch.
         if epoch < self.epoch {
             return Message::Refused { epoch: self.epoch };
         }
         self.on_epoch(epoch);
+
+        // A log from an older epoch may end in entries that the new leader never had.
         if self.end().epoch < epoch {
             self.log.clear();
             self.confirmed = 0;
         }
+
         // The leader's log only grows within an epoch, so a shorter log means a delayed message.
         if log.len() > self.log.len() {
             self.log = log;
         }
         self.confirmed = self.confirmed.max(confirmed);
+
         Message::Stored {
             epoch,
             len: self.log.len(),
@@ -91,8 +96,9 @@ impl Replica {
     pub fn on_stored(&mut self, from: NodeId, epoch: u64, len: usize) {
         self.on_epoch(epoch);
         if self.leads && epoch == self.epoch {
-            let known = self.stored.entry(from).or_default();
-            *known = len.max(*known);
+            // Acknowledgments can be reordered, so keep the greatest.
+            let acknowledged = self.stored.entry(from).or_default();
+            *acknowledged = len.max(*acknowledged);
             self.confirm();
         }
     }
@@ -101,11 +107,13 @@ impl Replica {
     fn confirm(&mut self) {
         let mut lengths: Vec<usize> = self.stored.values().copied().collect();
         lengths.sort_unstable();
-        let safe = match self.acks {
+
+        // The `acks`-th greatest length is one that at least `acks` followers have reached.
+        let replicated = match self.acks {
             0 => self.log.len(),
             acks => lengths.into_iter().nth_back(acks - 1).unwrap_or(0),
         };
-        self.confirmed = self.confirmed.max(safe);
+        self.confirmed = self.confirmed.max(replicated);
     }
 }
 
@@ -116,24 +124,31 @@ pub fn fail_over(reachable: &mut [Replica], epoch: u64) -> Option<NodeId> {
     if acks > 0 && replicas - reachable.len() > acks {
         return None;
     }
+
+    // Once a replica knows the new epoch, it rejects the old leader's appends.
     for replica in reachable.iter_mut() {
         replica.on_epoch(epoch);
     }
-    // `max_by_key` returns the last element on a tie, so iterate in reverse.
-    let furthest = reachable
+
+    // Compare positions, not lengths, because a longer log from an older epoch may lack committed
+    // entries. `max_by_key` returns the last element on a tie, so iterate in reverse.
+    let most_recent = reachable
         .iter_mut()
         .rev()
         .max_by_key(|replica| replica.end())?;
-    furthest.lead(epoch);
-    Some(furthest.id)
+    most_recent.lead(epoch);
+    Some(most_recent.id)
 }
 
 /// Returns the `id` of the replica that should serve a session's read. `seen` is the last position
 /// that the session has written or read, or the default for a new session.
 pub fn route_read(seen: &mut Position, replicas: &[Replica]) -> Option<NodeId> {
+    // The number alone isn't enough, because a failover can put a different entry there.
     let chosen = replicas.iter().find(|replica| {
         seen.number <= replica.confirmed && replica.position(seen.number) == *seen
     })?;
+
+    // Monotonic reads: the session's next read must be at least as recent as this one.
     *seen = chosen.position(chosen.confirmed);
     Some(chosen.id)
 }
