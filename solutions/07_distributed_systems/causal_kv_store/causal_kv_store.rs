@@ -65,14 +65,18 @@ impl Replica {
 
     /// Reads a key.
     pub fn get(&self, key: &str, session: &mut Session) -> Result<Option<String>, NotYet> {
-        self.admit(session)?;
+        self.check_caught_up(session)?;
+
+        // The client may act on what it reads, so its later requests depend on these writes.
         session.seen.clone_from(&self.applied);
         Ok(self.winners.get(key).map(|write| write.value.clone()))
     }
 
     /// Writes a key and returns the write to send to the other replicas.
     pub fn put(&mut self, key: &str, value: &str, session: &mut Session) -> Result<Write, NotYet> {
-        self.admit(session)?;
+        self.check_caught_up(session)?;
+
+        // The write depends on everything applied here, including other replicas' writes.
         let mut seen = self.applied.clone();
         seen[self.id] += 1;
         let write = Write {
@@ -82,6 +86,7 @@ impl Replica {
             seen,
             stamp: self.clock + 1,
         };
+
         self.apply(write.clone());
         session.seen.clone_from(&self.applied);
         Ok(write)
@@ -89,34 +94,41 @@ impl Replica {
 
     /// Handles an incoming write. Returns the number of writes applied as a result.
     pub fn on_replicate(&mut self, write: Write) -> usize {
+        // Each origin's writes are applied in order, so its counter identifies a duplicate.
         let is_applied = write.seen[write.origin] <= self.applied[write.origin];
         if is_applied || self.early.contains(&write) {
             return 0;
         }
+
+        // Applying one write can unblock others, so search the buffer again after each one.
         self.early.push(write);
-        let mut count = 0;
-        while let Some(at) = self.early.iter().position(|w| ready(w, &self.applied)) {
-            let write = self.early.swap_remove(at);
+        let mut applied_count = 0;
+        while let Some(index) = self.early.iter().position(|w| ready(w, &self.applied)) {
+            let write = self.early.swap_remove(index);
             self.apply(write);
-            count += 1;
+            applied_count += 1;
         }
-        count
+        applied_count
     }
 
-    fn admit(&self, session: &Session) -> Result<(), NotYet> {
+    /// Rejects a session that has seen a write that is missing here. Serving it would break
+    /// read-your-writes or monotonic reads.
+    fn check_caught_up(&self, session: &Session) -> Result<(), NotYet> {
         let is_ahead = session
             .seen
             .iter()
             .zip(&self.applied)
-            .any(|(seen, here)| seen > here);
+            .any(|(seen, applied)| seen > applied);
         if is_ahead { Err(NotYet) } else { Ok(()) }
     }
 
     fn apply(&mut self, write: Write) {
         self.applied[write.origin] = write.seen[write.origin];
         self.clock = self.clock.max(write.stamp);
-        let old = self.winners.get(&write.key);
-        if old.is_none_or(|old| (old.stamp, old.origin) < (write.stamp, write.origin)) {
+
+        // Last writer wins, by an order that doesn't depend on arrival, so all replicas converge.
+        let winner = self.winners.get(&write.key);
+        if winner.is_none_or(|winner| (winner.stamp, winner.origin) < (write.stamp, write.origin)) {
             self.winners.insert(write.key.clone(), write);
         }
     }

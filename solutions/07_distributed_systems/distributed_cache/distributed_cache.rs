@@ -60,9 +60,12 @@ impl CacheNode {
             entry.used = self.counter;
             return Lookup::Hit(entry.value.clone());
         }
+
+        // Only one client at a time loads a key, which prevents a stampede on the database.
         if self.token(key, now).is_some() {
             return Lookup::Wait;
         }
+
         let lease = Lease {
             token: self.counter,
             expires: now + LEASE,
@@ -73,18 +76,24 @@ impl CacheNode {
 
     /// Returns whether the value was stored.
     pub fn set(&mut self, key: &str, value: &str, token: u64, now: u64) -> bool {
+        // If the lease has expired or a `delete` has revoked it, the value may be stale.
         if self.token(key, now) != Some(token) {
             return false;
         }
         self.leases.remove(key);
+
         let Some(room) = self.budget.checked_sub(key.len() + value.len()) else {
             return false;
         };
+
+        // Make room, starting with expired values. `used` is unique, so each round evicts one
+        // value.
         self.sweep(now);
         while self.bytes() > room {
             let oldest = self.entries.values().map(|entry| entry.used).min();
             self.entries.retain(|_, entry| Some(entry.used) != oldest);
         }
+
         self.counter += 1;
         let entry = Entry {
             value: value.to_string(),
@@ -97,6 +106,7 @@ impl CacheNode {
 
     pub fn delete(&mut self, key: &str) {
         self.entries.remove(key);
+        // Revoke the lease too, because its holder may have loaded the old value.
         self.leases.remove(key);
     }
 
@@ -165,6 +175,7 @@ impl CacheClient {
                     _ = backend.set(server, key, &value, token);
                     return Some(value);
                 }
+                // Fall back to the gutter pool, and then to the database.
                 Err(Down) => {}
             }
         }
@@ -172,7 +183,11 @@ impl CacheClient {
     }
 
     pub fn write(&self, key: &str, value: &str, backend: &mut dyn Backend) -> Result<(), Down> {
+        // Store first. Otherwise, a reader could cache the old value again after the deletes.
         backend.store(key, value)?;
+
+        // Delete from the gutter pool even while the owner is up. It may hold a value from an
+        // earlier outage, which the next outage would expose.
         for server in self.owners(key) {
             // A server that misses this delete is flushed before it serves requests again.
             _ = backend.delete(server, key);
@@ -182,11 +197,13 @@ impl CacheClient {
 
     /// Adds a server that is new or has recovered from a failure.
     pub fn join(&mut self, server: ServerId, backend: &mut dyn Backend) -> Result<(), Down> {
+        // The server missed deletes while it was down, so its values may be stale.
         backend.flush(server)?;
         self.ring.add(server);
         Ok(())
     }
 
+    /// Returns the key's server and its fallback in the gutter pool, in that order.
     fn owners(&self, key: &str) -> [ServerId; 2] {
         [self.ring.owner(key), self.gutter.owner(key)]
     }

@@ -27,12 +27,14 @@ impl LockService {
         let mut last_token = 0;
         if disk.exists("token")? {
             let bytes = disk.open("token")?.read()?;
-            last_token =
-                u64::from_le_bytes(bytes.try_into().map_err(|_| io::ErrorKind::InvalidData)?);
+            let bytes = bytes.try_into().map_err(|_| io::ErrorKind::InvalidData)?;
+            last_token = u64::from_le_bytes(bytes);
         }
+
         Ok(Self {
             disk,
             last_token,
+            // Leases from before the crash are forgotten, so wait until they have all expired.
             opens_at: now + LEASE,
             leases: HashMap::new(),
         })
@@ -40,9 +42,10 @@ impl LockService {
 
     /// Acquires a lock if it is free.
     pub fn acquire(&mut self, name: &str, now: u64) -> io::Result<Option<Lease>> {
-        if now < self.opens_at || self.running(name, now).is_some() {
+        if now < self.opens_at || self.unexpired_lease(name, now).is_some() {
             return Ok(None);
         }
+
         let lease = Lease {
             token: self.next_token()?,
             expires: now + LEASE,
@@ -54,7 +57,7 @@ impl LockService {
     /// Renews a lease and returns the updated lease.
     pub fn renew(&mut self, name: &str, token: u64, now: u64) -> Option<Lease> {
         let lease = self
-            .running(name, now)
+            .unexpired_lease(name, now)
             .filter(|lease| lease.token == token)?;
         lease.expires = now + LEASE;
         Some(*lease)
@@ -62,16 +65,17 @@ impl LockService {
 
     /// Releases a lock. Returns whether this token held it.
     pub fn release(&mut self, name: &str, token: u64, now: u64) -> bool {
-        let holds = self
-            .running(name, now)
+        // A holder that paused for too long must not free the next holder's lock.
+        let is_holder = self
+            .unexpired_lease(name, now)
             .is_some_and(|lease| lease.token == token);
-        if holds {
+        if is_holder {
             self.leases.remove(name);
         }
-        holds
+        is_holder
     }
 
-    fn running(&mut self, name: &str, now: u64) -> Option<&mut Lease> {
+    fn unexpired_lease(&mut self, name: &str, now: u64) -> Option<&mut Lease> {
         self.leases
             .get_mut(name)
             .filter(|lease| now < lease.expires)
@@ -80,12 +84,17 @@ impl LockService {
     /// Returns a new token after making it durable. An error only leaves a gap.
     fn next_token(&mut self) -> io::Result<u64> {
         self.last_token += 1;
+
+        // Overwriting the file in place could tear it, so write a new one and rename it. An earlier
+        // attempt may have left one behind.
         if self.disk.exists("token.new")? {
             self.disk.remove("token.new")?;
         }
         let file = self.disk.create("token.new")?;
         file.append(&self.last_token.to_le_bytes())?;
         file.sync()?;
+
+        // Until the directory is synced, a crash could undo the rename and cause a token's reuse.
         self.disk.rename("token.new", "token")?;
         self.disk.sync_dir()?;
         Ok(self.last_token)
@@ -121,6 +130,9 @@ impl Store {
         if token < *highest {
             return Err(Stale);
         }
+
+        // Without this, an earlier holder could still write between this read and the new holder's
+        // write, and that update would be lost.
         *highest = token;
         Ok(*value)
     }

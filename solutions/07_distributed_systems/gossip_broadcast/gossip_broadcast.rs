@@ -38,33 +38,37 @@ impl Gossip {
 
     /// Handles an update from a client.
     pub fn publish(&mut self, number: u64, text: String, context: &mut Context<Message>) {
-        self.learn(None, number, text, context);
+        self.store_and_forward(None, number, text, context);
     }
 
-    fn learn(
+    /// `source` is the neighbor that sent the update, or `None` for a client.
+    fn store_and_forward(
         &mut self,
         source: Option<NodeId>,
-        number: u64,
+        id: u64,
         text: String,
         context: &mut Context<Message>,
     ) {
-        if self.news.contains_key(&number) {
+        // Forwarding a known update would make it circulate forever in a network with cycles.
+        if self.news.contains_key(&id) {
             return;
         }
+
         for &to in self.neighbours.iter().filter(|&&to| Some(to) != source) {
-            context.send(to, Message::Data(number, text.clone()));
+            context.send(to, Message::Data(id, text.clone()));
         }
-        self.news.insert(number, text);
+        self.news.insert(id, text);
     }
 
-    fn numbers(&self) -> BTreeSet<u64> {
+    fn ids(&self) -> BTreeSet<u64> {
         self.news.keys().copied().collect()
     }
 
-    fn supply(&self, to: NodeId, numbers: &BTreeSet<u64>, context: &mut Context<Message>) {
-        for number in numbers {
-            if let Some(text) = self.news.get(number) {
-                context.send(to, Message::Data(*number, text.clone()));
+    /// Sends the updates with these IDs, skipping any that this node doesn't have.
+    fn send_updates(&self, to: NodeId, ids: &BTreeSet<u64>, context: &mut Context<Message>) {
+        for id in ids {
+            if let Some(text) = self.news.get(id) {
+                context.send(to, Message::Data(*id, text.clone()));
             }
         }
     }
@@ -80,24 +84,29 @@ impl Node for Gossip {
 
     fn on_message(&mut self, from: NodeId, message: Message, context: &mut Context<Message>) {
         match message {
-            Message::Data(number, text) => self.learn(Some(from), number, text, context),
+            Message::Data(id, text) => self.store_and_forward(Some(from), id, text, context),
             Message::Digest(theirs) => {
-                let mine = self.numbers();
-                self.supply(from, &(&mine - &theirs), context);
+                // Trust the digest over what was sent before, because messages get lost and nodes
+                // restart. The set differences are what each side lacks.
+                let mine = self.ids();
+                self.send_updates(from, &(&mine - &theirs), context);
+
                 let missing = &theirs - &mine;
                 if !missing.is_empty() {
                     context.send(from, Message::Request(missing));
                 }
             }
-            Message::Request(numbers) => self.supply(from, &numbers, context),
+            Message::Request(ids) => self.send_updates(from, &ids, context),
         }
     }
 
     fn on_timer(&mut self, _name: u64, context: &mut Context<Message>) {
-        let digest = Message::Digest(self.numbers());
+        // Anti-entropy: periodic digests repair whatever the forwarding missed.
+        let digest = Message::Digest(self.ids());
         for &to in &self.neighbours {
             context.send(to, digest.clone());
         }
+
         context.set_timer(ROUND, PERIOD);
     }
 }

@@ -87,31 +87,39 @@ impl Raft {
         )
     }
 
-    fn wait_for_leader(&self, context: &mut Context<Message>) {
+    fn reset_election_timer(&self, context: &mut Context<Message>) {
+        // A random timeout makes it unlikely that two nodes become candidates at once and split the
+        // vote.
         let timeout = context.rng().range(TIMEOUT_MS);
         context.set_timer(ELECTION, Duration::from_millis(timeout));
     }
 
+    /// Becomes a follower in a higher term.
     fn enter_term(&mut self, term: u64, context: &mut Context<Message>) {
+        // Only a leader needs a new election timer. If every higher term reset it, a candidate that
+        // can't win could keep the others from starting an election.
         if self.role == Role::Leader {
             context.cancel_timer(HEARTBEAT);
-            self.wait_for_leader(context);
+            self.reset_election_timer(context);
         }
+
         self.saved.term = term;
         self.saved.voted_for = None;
         self.role = Role::Follower;
     }
 
     fn count_vote(&mut self, voter: NodeId, context: &mut Context<Message>) {
+        // The set ignores duplicate votes. Any two majorities overlap, so a term has one leader at
+        // most.
         self.votes.insert(voter);
         if self.votes.len() > context.nodes() / 2 {
             self.role = Role::Leader;
             context.cancel_timer(ELECTION);
-            self.beat(context);
+            self.send_heartbeats(context);
         }
     }
 
-    fn beat(&self, context: &mut Context<Message>) {
+    fn send_heartbeats(&self, context: &mut Context<Message>) {
         context.broadcast(Message::Heartbeat {
             term: self.saved.term,
         });
@@ -123,24 +131,29 @@ impl Node for Raft {
     type Message = Message;
 
     fn on_start(&mut self, context: &mut Context<Message>) {
-        self.wait_for_leader(context);
+        self.reset_election_timer(context);
     }
 
     fn on_timer(&mut self, name: u64, context: &mut Context<Message>) {
         if name == HEARTBEAT {
-            return self.beat(context);
+            return self.send_heartbeats(context);
         }
+
+        // The election timeout has passed without a leader, so start an election.
         self.saved.term += 1;
         self.saved.voted_for = Some(context.id());
         self.role = Role::Candidate;
         self.votes.clear();
-        self.wait_for_leader(context);
+        self.reset_election_timer(context);
+
         let (last_term, length) = self.log_end();
         context.broadcast(Message::RequestVote {
             term: self.saved.term,
             last_term,
             length,
         });
+
+        // In a cluster of one, this vote is already a majority.
         self.count_vote(context.id(), context);
     }
 
@@ -148,29 +161,36 @@ impl Node for Raft {
         if message.term() > self.saved.term {
             self.enter_term(message.term(), context);
         }
+
         let term = self.saved.term;
         let is_current = message.term() == term;
+
         match message {
             Message::RequestVote {
                 last_term, length, ..
             } => {
-                let is_free = self.saved.voted_for.is_none_or(|id| id == from);
-                let granted = is_current && is_free && (last_term, length) >= self.log_end();
+                let can_vote = self.saved.voted_for.is_none_or(|id| id == from);
+                // The election restriction: only a candidate with all committed entries can win.
+                let is_up_to_date = (last_term, length) >= self.log_end();
+                let granted = is_current && can_vote && is_up_to_date;
+
                 if granted {
                     self.saved.voted_for = Some(from);
-                    self.wait_for_leader(context);
+                    self.reset_election_timer(context);
                 }
                 context.send(from, Message::Vote { term, granted });
             }
             Message::Vote { granted, .. } => {
+                // A delayed vote from an earlier term says nothing about this election.
                 if granted && is_current && self.role == Role::Candidate {
                     self.count_vote(from, context);
                 }
             }
             Message::Heartbeat { .. } => {
                 if is_current {
+                    // Keep `voted_for`, or this node could vote twice in one term.
                     self.role = Role::Follower;
-                    self.wait_for_leader(context);
+                    self.reset_election_timer(context);
                 }
                 context.send(from, Message::HeartbeatReply { term });
             }

@@ -25,7 +25,7 @@ pub trait Store {
 pub struct Durable {
     pub raft: Raft<u64>,
     /// The term of each entry on disk.
-    stored: Vec<u64>,
+    stored_terms: Vec<u64>,
 }
 
 impl Durable {
@@ -40,8 +40,9 @@ impl Durable {
                 Record::Entry(entry) => raft.log.push(entry.clone()),
             }
         }
-        let stored = raft.log.iter().map(|entry| entry.term).collect();
-        Self { raft, stored }
+
+        let stored_terms = raft.log.iter().map(|entry| entry.term).collect();
+        Self { raft, stored_terms }
     }
 
     pub fn handle(
@@ -52,23 +53,31 @@ impl Durable {
         let before = (self.raft.term, self.raft.voted_for);
         let messages = self.raft.step(input);
         let (term, voted_for) = (self.raft.term, self.raft.voted_for);
+
+        // The term comes first, so that a crash never leaves an entry from a higher term on disk.
         let mut records = Vec::new();
         if (term, voted_for) != before {
             records.push(Record::State { term, voted_for });
         }
+
         // Log matching: the logs are identical up to the last index where the terms are equal.
-        let mut keep = self.stored.len().min(self.raft.log.len());
-        while keep > 0 && self.stored[keep - 1] != self.raft.log[keep - 1].term {
+        let mut keep = self.stored_terms.len().min(self.raft.log.len());
+        while keep > 0 && self.stored_terms[keep - 1] != self.raft.log[keep - 1].term {
             keep -= 1;
         }
-        if keep < self.stored.len() {
-            self.stored.truncate(keep);
+
+        if keep < self.stored_terms.len() {
+            self.stored_terms.truncate(keep);
             records.push(Record::Truncate { keep });
         }
+
         for entry in &self.raft.log[keep..] {
-            self.stored.push(entry.term);
+            self.stored_terms.push(entry.term);
             records.push(Record::Entry(entry.clone()));
         }
+
+        // Sync before the messages go out, because a vote or an acknowledgment is a promise that
+        // must survive a crash.
         if !records.is_empty() {
             for record in records {
                 store.write(record)?;
