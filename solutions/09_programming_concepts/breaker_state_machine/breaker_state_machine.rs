@@ -59,6 +59,7 @@ struct State {
 pub struct Permit<'a> {
     breaker: &'a Breaker,
     generation: u64,
+    /// What `drop` reports. It starts as a failure, which covers a panic or a forgotten permit.
     outcome: Outcome,
 }
 
@@ -82,11 +83,15 @@ impl Breaker {
             if (self.clock)() < retry_at {
                 return Err(Refused::Open { retry_at });
             }
+
+            // Half-open. The check and the increment share one lock, so racing callers can't exceed
+            // the limit.
             if state.trials_out >= self.config.trials {
                 return Err(Refused::Busy);
             }
             state.trials_out += 1;
         }
+
         Ok(Permit {
             breaker: self,
             generation: state.generation,
@@ -103,16 +108,19 @@ impl Breaker {
     ) -> Result<T, CallError<E>> {
         let permit = self.permit().map_err(CallError::Refused)?;
         let result = f();
-        permit.finish(match result.as_ref().map_err(counts) {
+
+        let outcome = match &result {
             Ok(_) => Outcome::Success,
-            Err(true) => Outcome::Failure,
-            Err(false) => Outcome::Ignored,
-        });
+            Err(error) if counts(error) => Outcome::Failure,
+            Err(_) => Outcome::Ignored,
+        };
+        permit.finish(outcome);
         result.map_err(CallError::Failed)
     }
 }
 
 impl State {
+    /// Closes the breaker, forgets all outcomes and makes every outstanding permit stale.
     fn reset(&mut self) {
         *self = Self {
             generation: self.generation + 1,
@@ -128,22 +136,28 @@ impl State {
 
     fn record(&mut self, outcome: Outcome, now: u64, config: &Config) {
         if self.retry_at.is_some() {
+            // Only a half-open breaker issued permits in this generation, so this was a trial call.
             match outcome {
                 Outcome::Success => self.reset(),
                 Outcome::Failure => {
+                    // Exponential backoff gives a provider that is still down more time.
                     self.open(now, self.last_pause.saturating_mul(2).min(config.max_pause))
                 }
                 Outcome::Ignored => self.trials_out -= 1,
             }
         } else if outcome != Outcome::Ignored {
-            while let Some(&(at, old)) = self.notes.front()
-                && now - at >= config.window
+            // Slide the window first, so that old outcomes don't count toward the failure rate.
+            while let Some(&(reported_at, old_outcome)) = self.notes.front()
+                && now - reported_at >= config.window
             {
                 self.notes.pop_front();
-                self.failures -= usize::from(old == Outcome::Failure);
+                self.failures -= usize::from(old_outcome == Outcome::Failure);
             }
+
             self.notes.push_back((now, outcome));
             self.failures += usize::from(outcome == Outcome::Failure);
+
+            // Without a minimum number of calls, a single failure would be a rate of 100%.
             let calls = self.notes.len();
             if calls >= config.min_calls && self.failures * 100 >= calls * config.percent {
                 self.open(now, config.pause);
@@ -154,6 +168,7 @@ impl State {
 
 impl Permit<'_> {
     pub fn finish(mut self, outcome: Outcome) {
+        // `self` is dropped here, and `drop` reports the outcome.
         self.outcome = outcome;
     }
 }
@@ -161,6 +176,7 @@ impl Permit<'_> {
 impl Drop for Permit<'_> {
     fn drop(&mut self) {
         let mut state = self.breaker.state();
+        // A slow call from before the last transition must not be mistaken for a trial.
         if state.generation == self.generation {
             state.record(self.outcome, (self.breaker.clock)(), &self.breaker.config);
         }

@@ -79,15 +79,21 @@ impl Context {
     }
 
     fn finish(&self, reason: Reason) {
+        // The check and the update share one lock, so the first reason wins a race.
         let mut state = self.lock();
         if state.reason.is_some() {
             return;
         }
+
         state.reason = Some(reason);
         let callbacks = std::mem::take(&mut state.callbacks);
         let links = (state.parent.take(), state.timer.take());
+
+        // Release the lock before dropping the links or running callbacks, because they take other
+        // locks and may use this context.
         drop(state);
         drop(links);
+
         self.0.done.notify_all();
         for callback in callbacks.into_values() {
             callback(reason);
@@ -108,12 +114,16 @@ impl Context {
         let mut state = self.lock();
         let id = state.next_id;
         state.next_id += 1;
+
+        // Check and register under one lock. Otherwise, `finish` could run in between and miss the
+        // callback.
         if let Some(reason) = state.reason {
             drop(state);
             callback(reason);
         } else {
             state.callbacks.insert(id, Box::new(callback));
         }
+
         Registration {
             context: self.clone(),
             id,
@@ -125,23 +135,28 @@ impl Context {
     }
 
     pub fn with_deadline(&self, deadline: u64) -> Context {
-        let earlier = self.deadline().is_none_or(|inherited| deadline < inherited);
-        self.child(earlier.then_some(deadline))
+        // A later deadline needs no timer, because the parent is done first and finishes the child.
+        let is_earlier = self.deadline().is_none_or(|inherited| deadline < inherited);
+        self.child(is_earlier.then_some(deadline))
     }
 
+    /// Creates a child. If `deadline` is `None`, it inherits this context's deadline.
     fn child(&self, deadline: Option<u64>) -> Context {
         let child = Self::new(&self.0.clock, deadline.or(self.deadline()));
-        let parent = self.on_done(child.finisher());
+
+        // Subscribe before starting the timer, so that the reason of a parent that is done wins.
+        let registration = self.on_done(child.finisher());
         let timer = deadline.map(|deadline| {
             let finish = child.finisher();
             self.0
                 .clock
                 .at(deadline, || finish(Reason::DeadlineExceeded))
         });
+
         let mut state = child.lock();
         // If the child is already done, nothing would ever remove these links.
         if state.reason.is_none() {
-            state.parent = Some(parent);
+            state.parent = Some(registration);
             state.timer = timer;
         }
         drop(state);
@@ -165,6 +180,8 @@ impl Drop for Registration {
         if std::thread::panicking() {
             return;
         }
+        // The lock is released after this statement. The callback may own a context, so drop it
+        // later.
         let callback = self.context.lock().callbacks.remove(&self.id);
         drop(callback);
     }

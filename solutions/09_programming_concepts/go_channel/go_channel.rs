@@ -71,12 +71,14 @@ impl<T> Shared<T> {
     }
 
     /// Accepts the oldest offers for which there is room.
-    fn admit(&self, state: &mut State<T>) {
+    fn accept_offers(&self, state: &mut State<T>) {
         while !state.closed
             && state.has_room()
             && let Some((_, value)) = state.offers.pop_first()
         {
             state.accepted.push_back(value);
+            // Senders and receivers share the condition variable, so `notify_one` could wake the
+            // wrong kind.
             self.changed.notify_all();
         }
     }
@@ -88,7 +90,7 @@ impl<T> Shared<T> {
 }
 
 impl<T> State<T> {
-    /// Each waiting receiver adds room for one value.
+    /// Each waiting receiver adds room for one value, which is how a channel of capacity 0 works.
     fn has_room(&self) -> bool {
         self.accepted.len() < self.capacity.saturating_add(self.asking)
     }
@@ -97,17 +99,23 @@ impl<T> State<T> {
 impl<T> Sender<T> {
     pub fn send(&self, value: T) -> Result<(), SendError<T>> {
         let mut state = self.0.lock();
+
+        // Leave the value in the shared state, where a receiver can take it while this thread
+        // sleeps.
         let id = state.next_offer;
         state.next_offer += 1;
         state.offers.insert(id, value);
-        self.0.admit(&mut state);
+        self.0.accept_offers(&mut state);
+
         while !state.closed && state.offers.contains_key(&id) {
             state = self.0.wait(state);
         }
-        state
-            .offers
-            .remove(&id)
-            .map_or(Ok(()), |value| Err(SendError(value)))
+
+        // An offer that is still here was never accepted, because the channel was closed.
+        match state.offers.remove(&id) {
+            Some(value) => Err(SendError(value)),
+            None => Ok(()),
+        }
     }
 
     pub fn try_send(&self, value: T) -> Result<(), TrySendError<T>> {
@@ -118,6 +126,7 @@ impl<T> Sender<T> {
         if !state.has_room() {
             return Err(TrySendError::Full(value));
         }
+
         state.accepted.push_back(value);
         self.0.changed.notify_all();
         Ok(())
@@ -130,27 +139,34 @@ impl<T> Sender<T> {
 
 impl<T> Receiver<T> {
     pub fn recv(&self) -> Option<T> {
-        self.take(true).ok()
-    }
-
-    pub fn try_recv(&self) -> Result<T, TryRecvError> {
-        self.take(false)
-    }
-
-    fn take(&self, wait: bool) -> Result<T, TryRecvError> {
         let mut state = self.0.lock();
+
+        // Asking makes room for one more value, so a blocked sender's offer can be accepted.
         state.asking += 1;
-        self.0.admit(&mut state);
-        while wait && !state.closed && state.accepted.is_empty() {
+        self.0.accept_offers(&mut state);
+        // A wakeup doesn't guarantee a value, because another receiver may take it first.
+        while !state.closed && state.accepted.is_empty() {
             state = self.0.wait(state);
         }
         state.asking -= 1;
-        let error = if state.closed {
-            TryRecvError::Closed
-        } else {
-            TryRecvError::Empty
-        };
-        state.accepted.pop_front().ok_or(error)
+
+        state.accepted.pop_front()
+    }
+
+    pub fn try_recv(&self) -> Result<T, TryRecvError> {
+        let mut state = self.0.lock();
+
+        // Ask for a moment, so that a blocked sender's offer is accepted even at capacity 0.
+        state.asking += 1;
+        self.0.accept_offers(&mut state);
+        state.asking -= 1;
+
+        // Values that were accepted before the channel was closed are still delivered.
+        match state.accepted.pop_front() {
+            Some(value) => Ok(value),
+            None if state.closed => Err(TryRecvError::Closed),
+            None => Err(TryRecvError::Empty),
+        }
     }
 }
 
@@ -169,6 +185,7 @@ impl<T> Drop for Receiver<T> {
         let mut state = self.0.lock();
         state.receivers -= 1;
         if state.receivers == 0 {
+            // Otherwise, senders would block forever.
             self.0.close(&mut state);
         }
     }

@@ -9,6 +9,7 @@ use std::pin::{Pin, pin};
 use std::rc::Rc;
 use std::task::{Context, Poll, Wake, Waker};
 
+/// The waker of `block_on`.
 struct Unpark {
     thread: Thread,
     woken: AtomicBool,
@@ -29,10 +30,14 @@ pub fn block_on<F: Future>(future: F) -> F::Output {
     });
     let waker = Waker::from(signal.clone());
     let mut future = pin!(future);
+
     loop {
         if let Poll::Ready(value) = future.as_mut().poll(&mut Context::from_waker(&waker)) {
             return value;
         }
+
+        // The flag remembers a wakeup that arrived during the poll, and it filters out spurious
+        // returns from `park`.
         while !signal.woken.swap(false, SeqCst) {
             thread::park();
         }
@@ -91,7 +96,9 @@ impl Default for Executor {
 
 impl Wake for Signal {
     fn wake(self: Arc<Self>) {
+        // One atomic swap, so that racing wakeups enqueue the task only once.
         if !self.queued.swap(true, SeqCst) {
+            // This fails only if the executor has been dropped, and then nothing is left to wake.
             self.queue.send(self.id).ok();
         }
     }
@@ -114,6 +121,9 @@ impl Executor {
             slot: slot.clone(),
             task: Waker::from(signal.clone()),
         };
+
+        // Wrap the future, so that it delivers its result through the slot and all tasks have the
+        // same type.
         let mut inner = Box::pin(future);
         let future = Box::pin(poll_fn(move |cx| {
             let result = if slot.aborted.get() {
@@ -125,12 +135,15 @@ impl Executor {
                     Err(_) => Err(JoinError::Panicked),
                 }
             };
+
             slot.result.set(Some(result));
             if let Some(waiter) = slot.waiter.take() {
                 waiter.wake();
             }
             Poll::Ready(())
         }));
+
+        // The first poll is scheduled like any other, with a wakeup.
         self.tasks.borrow_mut().insert(id, Task { future, signal });
         handle.task.wake_by_ref();
         handle
@@ -139,18 +152,18 @@ impl Executor {
     pub fn run(&self) {
         while !self.tasks.borrow().is_empty() {
             let id = self.ready.recv().expect("the executor holds a sender");
-            // Remove the task from the map while polling it, so that it can spawn other tasks.
+
+            // Remove the task from the map while polling it, so that it can spawn other tasks. A
+            // task that is missing was woken after it finished.
             let Some(mut task) = self.tasks.borrow_mut().remove(&id) else {
                 continue;
             };
+
+            // Clear the flag first, so that a wakeup during the poll enqueues the task again.
             task.signal.queued.store(false, SeqCst);
             let waker = Waker::from(task.signal.clone());
-            if task
-                .future
-                .as_mut()
-                .poll(&mut Context::from_waker(&waker))
-                .is_pending()
-            {
+            let poll = task.future.as_mut().poll(&mut Context::from_waker(&waker));
+            if poll.is_pending() {
                 self.tasks.borrow_mut().insert(id, task);
             }
         }
@@ -164,6 +177,8 @@ impl<T> Future for JoinHandle<T> {
         if let Some(result) = self.slot.result.take() {
             return Poll::Ready(result);
         }
+
+        // Replace the waker on every poll, because the handle may have moved to another task.
         self.slot.waiter.set(Some(cx.waker().clone()));
         Poll::Pending
     }
@@ -172,6 +187,7 @@ impl<T> Future for JoinHandle<T> {
 impl<T> JoinHandle<T> {
     pub fn abort(&self) {
         self.slot.aborted.set(true);
+        // The task may be waiting for a wakeup that never comes.
         self.task.wake_by_ref();
     }
 }

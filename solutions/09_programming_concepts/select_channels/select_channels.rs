@@ -40,6 +40,7 @@ pub struct Waiter {
 impl Waiter {
     /// Returns `true` to the first caller only. Callers may hold different channels' locks.
     pub fn claim(&self) -> bool {
+        // One atomic operation, so that two channels can't both complete this select.
         self.claimed
             .compare_exchange(false, true, SeqCst, SeqCst)
             .is_ok()
@@ -80,6 +81,7 @@ fn lock_all<'a>(cases: &[Case<'a>]) -> Locks<'a> {
 /// Completes the first entry whose select is still blocked, and returns the entry's value.
 fn wake_next<T>(queue: &mut VecDeque<Entry<T>>, outcome: Outcome) -> Option<T> {
     while let Some(entry) = queue.pop_front() {
+        // A failed claim means that another of that select's cases has already won.
         if entry.waiter.claim() {
             entry.waiter.finish(entry.case, outcome);
             return Some(entry.value);
@@ -88,18 +90,24 @@ fn wake_next<T>(queue: &mut VecDeque<Entry<T>>, outcome: Outcome) -> Option<T> {
     None
 }
 
+/// Completes a case if it is ready.
 fn attempt(case: Case, state: &mut State) -> Option<Outcome> {
     match case {
         Case::Recv(_) => {
-            state
-                .buffer
-                .extend(wake_next(&mut state.senders, Outcome::Sent));
+            // A blocked sender's value goes behind the buffered ones, which keeps FIFO order and
+            // refills the slot that this receive frees.
+            if let Some(value) = wake_next(&mut state.senders, Outcome::Sent) {
+                state.buffer.push_back(value);
+            }
+
             let received = state.buffer.pop_front().map(Outcome::Received);
             received.or(state.closed.then_some(Outcome::Closed))
         }
         Case::Send(..) if state.closed => Some(Outcome::Closed),
         Case::Send(_, value) => {
-            if wake_next(&mut state.receivers, Outcome::Received(value)).is_none() {
+            // Receivers block only on an empty buffer, so a direct handoff can't overtake a value.
+            let receiver = wake_next(&mut state.receivers, Outcome::Received(value));
+            if receiver.is_none() {
                 if state.buffer.len() == state.capacity {
                     return None;
                 }
@@ -111,8 +119,10 @@ fn attempt(case: Case, state: &mut State) -> Option<Outcome> {
 }
 
 fn attempt_all(cases: &[Case], locks: &mut Locks, rng: &mut Rng) -> Option<Selected> {
+    // In a random order, each ready case is equally likely to come first, so none starves.
     let mut order: Vec<usize> = (0..cases.len()).collect();
     rng.shuffle(&mut order);
+
     order.into_iter().find_map(|index| {
         let state = locks.get_mut(&cases[index].channel().id).unwrap();
         Some((index, attempt(cases[index], state)?))
@@ -120,6 +130,7 @@ fn attempt_all(cases: &[Case], locks: &mut Locks, rng: &mut Rng) -> Option<Selec
 }
 
 pub fn try_select(cases: &[Case], rng: &mut Rng) -> Option<Selected> {
+    // Hold all locks at once, so that `None` describes a single instant.
     attempt_all(cases, &mut lock_all(cases), rng)
 }
 
@@ -129,6 +140,8 @@ pub fn select(cases: &[Case], rng: &mut Rng) -> Selected {
     if let Some(selected) = attempt_all(cases, &mut locks, rng) {
         return selected;
     }
+
+    // Join the wait queues before releasing the locks, or a case could become ready unnoticed.
     let waiter = Arc::new(Waiter::default());
     for (case, operation) in cases.iter().enumerate() {
         let state = locks.get_mut(&operation.channel().id).unwrap();
@@ -146,8 +159,11 @@ pub fn select(cases: &[Case], rng: &mut Rng) -> Selected {
             }),
         }
     }
+
     drop(locks);
     let selected = waiter.wait();
+
+    // Remove the entries of the cases that lost.
     for case in cases {
         let mut state = case.channel().lock();
         state
@@ -163,6 +179,8 @@ pub fn select(cases: &[Case], rng: &mut Rng) -> Selected {
 pub fn close(channel: &Channel) {
     let mut state = channel.lock();
     state.closed = true;
+
+    // Complete every select that is blocked on this channel.
     while wake_next(&mut state.senders, Outcome::Closed).is_some() {}
     while wake_next(&mut state.receivers, Outcome::Closed).is_some() {}
 }

@@ -34,6 +34,7 @@ struct News {
 }
 
 impl Shared {
+    /// Applies a change and wakes all sleeping workers, so that they check their conditions again.
     fn announce(&self, change: impl FnOnce(&mut News)) {
         let mut news = self.news.lock().unwrap();
         change(&mut news);
@@ -41,10 +42,10 @@ impl Shared {
         self.changed.notify_all();
     }
 
-    fn push(&self, to: &Mutex<VecDeque<Job>>, job: Job) {
+    fn push(&self, queue: &Mutex<VecDeque<Job>>, job: Job) {
         self.announce(|news| {
             news.unfinished += 1;
-            to.lock().unwrap().push_back(job);
+            queue.lock().unwrap().push_back(job);
         });
     }
 }
@@ -56,6 +57,7 @@ impl ThreadPool {
             deques: (0..workers).map(|_| Mutex::default()).collect(),
             ..Shared::default()
         });
+
         let threads = (0..workers)
             .map(|index| {
                 let worker = Worker {
@@ -63,6 +65,7 @@ impl ThreadPool {
                     index,
                 };
                 thread::spawn(move || {
+                    // A running job may spawn more, so empty queues aren't enough to exit.
                     worker.work_until(&|news| news.stopping && news.unfinished == 0)
                 })
             })
@@ -93,30 +96,42 @@ impl Worker {
         a: impl FnOnce(&Worker) -> A,
         b: impl FnOnce(&Worker) -> B + Send + 'static,
     ) -> (A, B) {
-        let slot = Arc::new(Mutex::new(None));
-        let theirs = slot.clone();
+        let result_slot = Arc::new(Mutex::new(None));
+        let b_slot = result_slot.clone();
         self.spawn(move |worker| {
             let result = catch_unwind(AssertUnwindSafe(|| b(worker)));
-            *theirs.lock().unwrap() = Some(result);
+            *b_slot.lock().unwrap() = Some(result);
         });
+
+        // Catch a panic in `a`, because `b` has to finish before `join` unwinds.
         let a = catch_unwind(AssertUnwindSafe(|| a(self)));
-        self.work_until(&|_| slot.lock().unwrap().is_some());
-        let b = slot.lock().unwrap().take().expect("b has finished");
+
+        // Run other jobs while waiting. If every worker just blocked here, none would be left to
+        // run `b`.
+        self.work_until(&|_| result_slot.lock().unwrap().is_some());
+        let b = result_slot.lock().unwrap().take().expect("b has finished");
+
         match (a, b) {
             (Ok(a), Ok(b)) => (a, b),
             (Err(payload), _) | (_, Err(payload)) => resume_unwind(payload),
         }
     }
 
-    fn find(&self) -> Option<Job> {
+    fn find_job(&self) -> Option<Job> {
         let Shared { queue, deques, .. } = &*self.shared;
+
+        // The newest job's data is most likely still in the CPU's cache. The lock is released
+        // before stealing, or two thieves could deadlock.
         let own = deques[self.index].lock().unwrap().pop_back();
+        if own.is_some() {
+            return own;
+        }
+
+        // Steal the oldest job, which tends to be the largest in divide-and-conquer work.
         let others = deques[self.index + 1..].iter().chain(&deques[..self.index]);
-        own.or_else(|| {
-            std::iter::once(queue)
-                .chain(others)
-                .find_map(|jobs| jobs.lock().unwrap().pop_front())
-        })
+        std::iter::once(queue)
+            .chain(others)
+            .find_map(|jobs| jobs.lock().unwrap().pop_front())
     }
 
     fn work_until(&self, done: &dyn Fn(News) -> bool) {
@@ -127,10 +142,13 @@ impl Worker {
             if done(seen) {
                 return;
             }
-            if let Some(job) = self.find() {
+
+            if let Some(job) = self.find_job() {
+                // A job that panics must not kill its worker.
                 catch_unwind(AssertUnwindSafe(|| job(self))).ok();
                 self.shared.announce(|news| news.unfinished -= 1);
             } else {
+                // Sleep only if nothing has happened since the search began.
                 let news = self.shared.news.lock().unwrap();
                 if news.count == seen.count {
                     drop(self.shared.changed.wait(news));
