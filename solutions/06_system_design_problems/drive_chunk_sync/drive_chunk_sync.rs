@@ -31,17 +31,20 @@ pub const SIZES: Sizes = Sizes {
 };
 
 pub fn chunks(data: &[u8], sizes: Sizes) -> Vec<&[u8]> {
-    let (mut all, mut start, mut hash) = (Vec::new(), 0, 0u64);
-    for (at, &byte) in data.iter().enumerate() {
+    let (mut chunks, mut start, mut hash) = (Vec::new(), 0, 0u64);
+
+    for (index, &byte) in data.iter().enumerate() {
+        // The shift makes the hash depend only on the last 64 bytes. Boundaries therefore follow
+        // the content, and an edit changes only the chunks near it.
         hash = (hash << 1).wrapping_add(gear(byte));
-        let len = at + 1 - start;
-        let pattern = len >= sizes.min && hash.leading_zeros() >= sizes.bits;
-        if pattern || len == sizes.max || at + 1 == data.len() {
-            all.push(&data[start..=at]);
-            (start, hash) = (at + 1, 0);
+        let len = index + 1 - start;
+        let is_boundary = len >= sizes.min && hash.leading_zeros() >= sizes.bits;
+        if is_boundary || len == sizes.max || index + 1 == data.len() {
+            chunks.push(&data[start..=index]);
+            (start, hash) = (index + 1, 0);
         }
     }
-    all
+    chunks
 }
 
 #[derive(Debug, PartialEq)]
@@ -58,8 +61,9 @@ pub struct Store {
     pub chunks: BTreeMap<Name, Vec<u8>>,
     /// The version and manifest for each path. Old versions aren't retained.
     pub files: BTreeMap<String, (u64, Manifest)>,
+    /// The manifests of the open uploads, by upload ID.
     open: BTreeMap<u64, Manifest>,
-    uploads: u64,
+    last_upload_id: u64,
 }
 
 impl Store {
@@ -71,9 +75,10 @@ impl Store {
             .copied()
             .filter(|name| !self.chunks.contains_key(name) && seen.insert(*name))
             .collect();
-        self.uploads += 1;
-        self.open.insert(self.uploads, manifest);
-        (self.uploads, missing)
+
+        self.last_upload_id += 1;
+        self.open.insert(self.last_upload_id, manifest);
+        (self.last_upload_id, missing)
     }
 
     /// Given.
@@ -82,23 +87,29 @@ impl Store {
     }
 
     pub fn commit(&mut self, upload: u64, path: &str, base: u64) -> Commit {
-        let complete =
+        // A file must never refer to a chunk that the store doesn't have.
+        let is_complete =
             |manifest: &&Manifest| manifest.iter().all(|name| self.chunks.contains_key(name));
-        let Some(manifest) = self.open.get(&upload).filter(complete).cloned() else {
+        let Some(manifest) = self.open.get(&upload).filter(is_complete).cloned() else {
             return Commit::Refused;
         };
         self.open.remove(&upload);
-        let version = self.files.get(path).map_or(0, |file| file.0);
+
+        // Optimistic concurrency control: only a device that has seen the current version may
+        // replace it.
+        let version = self.files.get(path).map_or(0, |(version, _)| *version);
         if base == version {
             self.files.insert(path.into(), (version + 1, manifest));
             return Commit::Done(version + 1);
         }
+
+        // Another device got there first, so keep both edits.
         let mut names = (1u64..).map(|n| format!("{path} (conflict {n})"));
-        let copy = names
+        let copy_path = names
             .find(|name| !self.files.contains_key(name))
             .expect("some conflict number is always unused");
-        self.files.insert(copy.clone(), (1, manifest));
-        Commit::Conflict(copy)
+        self.files.insert(copy_path.clone(), (1, manifest));
+        Commit::Conflict(copy_path)
     }
 
     /// Called when a device times out. The upload may already be closed.
@@ -107,13 +118,10 @@ impl Store {
     }
 
     pub fn collect_garbage(&mut self) {
-        let needed: BTreeSet<&Name> = self
-            .files
-            .values()
-            .map(|file| &file.1)
-            .chain(self.open.values())
-            .flatten()
-            .collect();
+        // An open upload relies on the chunks that `begin` didn't report as missing, so keep them
+        // too.
+        let committed = self.files.values().map(|(_, manifest)| manifest);
+        let needed: BTreeSet<&Name> = committed.chain(self.open.values()).flatten().collect();
         self.chunks.retain(|name, _| needed.contains(name));
     }
 }
@@ -129,14 +137,16 @@ pub trait Link {
 }
 
 pub fn upload(link: &mut dyn Link, path: &str, base: u64, data: &[u8]) -> Result<Commit, Lost> {
-    let pieces = chunks(data, SIZES);
-    let manifest: Manifest = pieces.iter().map(|piece| name_of(piece)).collect();
-    let by_name: BTreeMap<Name, &[u8]> = manifest.iter().copied().zip(pieces).collect();
-    let (number, missing) = link.begin(manifest)?;
+    let file_chunks = chunks(data, SIZES);
+    let manifest: Manifest = file_chunks.iter().map(|chunk| name_of(chunk)).collect();
+    let by_name: BTreeMap<Name, &[u8]> = manifest.iter().copied().zip(file_chunks).collect();
+
+    // Send only the chunks that the store lacks, which is what makes a small edit cheap.
+    let (upload_id, missing) = link.begin(manifest)?;
     for name in missing {
         link.put(by_name[&name])?;
     }
-    link.commit(number, path, base)
+    link.commit(upload_id, path, base)
 }
 
 #[cfg(test)]
