@@ -13,6 +13,7 @@ fn hash_fields(fields: &[&[u8]]) -> Digest {
     sha256(&bytes)
 }
 
+/// Returns whether a pattern names the path or one of its directories. `src` doesn't match `src2`.
 fn matches_any(patterns: &[String], path: &str) -> bool {
     patterns.iter().any(|pattern| {
         let rest = path.strip_prefix(pattern.as_str());
@@ -41,16 +42,19 @@ fn hash_files<'a>(
     context: &'a Context,
     checksums: &mut BTreeMap<&'a str, Digest>,
 ) -> Digest {
+    // Sort by path, so that the order in which the context lists its files doesn't matter.
     let mut selected = BTreeMap::new();
     for file in &context.files {
         if matches_any(sources, &file.path) && !matches_any(&context.ignore, &file.path) {
             let checksum = checksums.entry(&file.path).or_insert_with(|| {
+                // Leave out the modification time, which differs in every fresh clone.
                 let mode = file.mode.to_be_bytes();
                 hash_fields(&[&mode, file.path.as_bytes(), file.read()])
             });
             selected.insert(&file.path, *checksum);
         }
     }
+
     sha256(&selected.into_values().flatten().collect::<Vec<u8>>())
 }
 
@@ -65,12 +69,15 @@ pub fn build(
     let mut checksums = BTreeMap::new();
     let mut last_keys: BTreeMap<&str, Digest> = BTreeMap::new();
     let mut ran = Vec::new();
+
     for stage in stages
         .iter()
         .filter(|stage| needed.contains(stage.name.as_str()))
     {
         let mut key = hash_fields(&[b"FROM", stage.base.as_bytes()]);
+        // An argument is in scope from its `ARG` line to the end of its stage.
         let mut args = BTreeMap::new();
+
         for (index, step) in stage.steps.iter().enumerate() {
             let inputs = match step {
                 Step::Arg { name, default } => {
@@ -98,15 +105,20 @@ pub fn build(
                     source,
                     destination,
                 } => {
-                    let other = last_keys[stage.as_str()];
+                    // Use the other stage's key, not its name, so that a change there reaches this
+                    // step.
+                    let source_key = last_keys[stage.as_str()];
                     hash_fields(&[
                         b"COPY --from",
-                        &other,
+                        &source_key,
                         source.as_bytes(),
                         destination.as_bytes(),
                     ])
                 }
             };
+
+            // Chain each key to the previous one, so that a changed step invalidates all later
+            // ones.
             key = hash_fields(&[&key, &inputs]);
             if cache.insert(key) {
                 ran.push((stage.name.clone(), index));
