@@ -9,12 +9,16 @@ pub fn verify(contract: &[Interaction], respond: &dyn Fn(&str) -> Response) -> V
     let mut mismatches = Vec::new();
     for interaction in contract {
         let response = respond(&interaction.request);
+
         let mut paths = Vec::new();
         if response.status == interaction.status {
             check(&interaction.body, &response.body, "$", &mut paths);
         } else {
+            // The body of a different status is usually an error page, so comparing it would add
+            // only noise.
             paths.push("status".into());
         }
+
         mismatches.extend(paths.into_iter().map(|path| Mismatch {
             request: interaction.request.clone(),
             path,
@@ -23,41 +27,44 @@ pub fn verify(contract: &[Interaction], respond: &dyn Fn(&str) -> Response) -> V
     mismatches
 }
 
-fn check(matcher: &Matcher, value: &Value, path: &str, paths: &mut Vec<String>) {
-    let matches = match (matcher, value) {
+/// Adds the path of every mismatch in `value` to `mismatches`.
+fn check(matcher: &Matcher, value: &Value, path: &str, mismatches: &mut Vec<String>) {
+    let is_match = match (matcher, value) {
         (Matcher::Exact(expected), _) => expected == value,
+        // The enum's variant is the JSON type, so any value of the example's type passes.
         (Matcher::Like(example), _) => discriminant(example) == discriminant(value),
         (Matcher::Format(format), Value::String(text)) => {
-            let fits = |(f, c): (u8, u8)| {
-                if f == b'#' {
-                    c.is_ascii_digit()
-                } else {
-                    f == c
-                }
+            let byte_matches = |(expected, actual): (u8, u8)| match expected {
+                b'#' => actual.is_ascii_digit(),
+                _ => expected == actual,
             };
-            format.len() == text.len() && format.bytes().zip(text.bytes()).all(fits)
+            format.len() == text.len() && format.bytes().zip(text.bytes()).all(byte_matches)
         }
         (Matcher::EachLike { element, min }, Value::Array(items)) => {
-            for (i, item) in items.iter().enumerate() {
-                check(element, item, &format!("{path}[{i}]"), paths);
+            for (index, item) in items.iter().enumerate() {
+                check(element, item, &format!("{path}[{index}]"), mismatches);
             }
+            // Without a minimum, an empty array would pass without any element being checked.
             items.len() >= *min
         }
         (Matcher::Object(fields), Value::Object(object)) => {
+            // Look only at the contract's fields, so that a provider is free to add others.
             for field in fields {
                 let path = format!("{path}.{}", field.name);
                 match object.get(&field.name) {
-                    Some(value) => check(&field.matcher, value, &path, paths),
+                    Some(value) => check(&field.matcher, value, &path, mismatches),
                     None if field.optional => {}
-                    None => paths.push(path),
+                    None => mismatches.push(path),
                 }
             }
+            // A mismatch in a field has been reported at that field's own path.
             true
         }
         _ => false,
     };
-    if !matches {
-        paths.push(path.into());
+
+    if !is_match {
+        mismatches.push(path.into());
     }
 }
 
@@ -66,14 +73,19 @@ pub fn can_i_deploy(
     environment: &str,
     broker: &Broker,
 ) -> Result<(), Vec<Problem>> {
+    // What matters is the version that runs in this environment. A later deployment replaces an
+    // earlier one.
     let mut deployed = BTreeMap::new();
-    for &(target, release) in &broker.deployments {
-        if target == environment {
+    for &(deployed_to, release) in &broker.deployments {
+        if deployed_to == environment {
             deployed.insert(release.app, release);
         }
     }
+
     let mut problems = Vec::new();
     for &(consumer, app) in &broker.contracts {
+        // Check both directions: the candidate as a consumer, and as the provider of a deployed
+        // consumer.
         let provider = if consumer == candidate {
             deployed.get(app).copied()
         } else if app == candidate.app && deployed.get(consumer.app) == Some(&consumer) {
@@ -85,17 +97,20 @@ pub fn can_i_deploy(
             problems.push(Problem::NotDeployed(app));
             continue;
         };
+
         let pair = Pair { consumer, provider };
-        match broker
+        // Only the most recent verification counts.
+        let latest = broker
             .verifications
             .iter()
-            .rfind(|(other, _)| *other == pair)
-        {
+            .rfind(|(verified, _)| *verified == pair);
+        match latest {
             Some((_, true)) => {}
             Some((_, false)) => problems.push(Problem::Failed(pair)),
             None => problems.push(Problem::Unverified(pair)),
         }
     }
+
     if problems.is_empty() {
         Ok(())
     } else {
