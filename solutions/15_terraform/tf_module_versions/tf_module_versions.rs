@@ -7,6 +7,9 @@ use semver::Version;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
+/// Major, minor and patch.
+const VERSION_PARTS: usize = 3;
+
 enum Operator {
     Equal,
     NotEqual,
@@ -14,14 +17,17 @@ enum Operator {
     AtLeast,
     Less,
     AtMost,
+    /// `~> 1.2`
     SameMajor,
+    /// `~> 1.2.0`
     SameMinor,
 }
 
 fn parse_condition(text: &str) -> Option<(Operator, Version)> {
     let (symbol, version) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
     let version = version.trim_end();
-    let numbers = version.split('.').count().min(3);
+    // The dots in a prerelease suffix don't count.
+    let numbers = version.split('.').count().min(VERSION_PARTS);
     let operator = match (symbol.trim(), numbers) {
         ("" | "=", _) => Operator::Equal,
         ("!=", _) => Operator::NotEqual,
@@ -33,7 +39,10 @@ fn parse_condition(text: &str) -> Option<(Operator, Version)> {
         ("~>", 3) => Operator::SameMinor,
         _ => return None,
     };
-    let version = Version::parse(&format!("{version}{}", ".0".repeat(3 - numbers))).ok()?;
+
+    // `Version` needs all three numbers, so fill in the missing ones with zeros.
+    let padding = ".0".repeat(VERSION_PARTS - numbers);
+    let version = Version::parse(&format!("{version}{padding}")).ok()?;
     version.build.is_empty().then_some((operator, version))
 }
 
@@ -50,11 +59,12 @@ impl Constraint {
     }
 
     pub fn allows(&self, version: &Version) -> bool {
-        let named = self
+        // A prerelease is opt-in, so a range alone never selects one.
+        let is_pinned = self
             .conditions
             .iter()
             .any(|(operator, _)| matches!(operator, Operator::Equal));
-        (version.pre.is_empty() || named)
+        (version.pre.is_empty() || is_pinned)
             && self
                 .conditions
                 .iter()
@@ -80,6 +90,8 @@ pub fn select(
     lock: &Lock,
     upgrade: bool,
 ) -> Result<Lock, SelectError> {
+    // All modules share one version of each provider, so collect the whole tree's requirements
+    // first.
     let mut required: BTreeMap<String, Vec<Requirement>> = BTreeMap::new();
     let mut modules = vec![root];
     while let Some(module) = modules.pop() {
@@ -94,8 +106,10 @@ pub fn select(
         }
         modules.extend(&module.children);
     }
+
     let mut selected = Lock::new();
     for (provider, requirements) in required {
+        // A locked version stays, so a new release can't change a run until someone upgrades.
         let release = match lock.get(&provider).filter(|_| !upgrade) {
             Some(locked) if combine(&requirements).allows(&locked.version) => locked,
             Some(_) => return Err(SelectError::Locked { provider }),
@@ -116,24 +130,28 @@ pub fn select(
 }
 
 fn combine(requirements: &[Requirement]) -> Constraint {
-    let constraints = requirements
-        .iter()
-        .map(|r| Constraint::parse(&r.constraint).expect("constraints are valid"));
-    Constraint {
-        conditions: constraints.flat_map(|c| c.conditions).collect(),
+    let mut conditions = Vec::new();
+    for requirement in requirements {
+        let parsed = Constraint::parse(&requirement.constraint).expect("constraints are valid");
+        conditions.extend(parsed.conditions);
     }
+    Constraint { conditions }
 }
 
 fn newest<'a>(releases: &'a [Release], requirements: &[Requirement]) -> Option<&'a Release> {
     let constraint = combine(requirements);
     releases
         .iter()
-        .filter(|r| constraint.allows(&r.version))
-        .max_by_key(|r| &r.version)
+        .filter(|release| constraint.allows(&release.version))
+        .max_by_key(|release| &release.version)
 }
 
 fn minimal_conflict(releases: &[Release], mut requirements: Vec<Requirement>) -> Vec<Requirement> {
+    // Sort, so that the result doesn't depend on the order of the modules.
     requirements.sort();
+
+    // Drop any requirement that the conflict doesn't need. Start over each time, because dropping
+    // an exact version can rule out a prerelease and make another one unnecessary.
     while let Some(smaller) = (0..requirements.len())
         .map(|i| [&requirements[..i], &requirements[i + 1..]].concat())
         .find(|rest| newest(releases, rest).is_none())
@@ -148,6 +166,7 @@ pub fn verify_package(package: &[u8], entry: &Release) -> Result<(), Tampered> {
         .iter()
         .map(|byte| format!("{byte:02x}"))
         .collect();
+
     if entry.hashes.contains(&digest) {
         Ok(())
     } else {
