@@ -71,18 +71,22 @@ pub fn checksum(bytes: &[u8]) -> String {
 }
 
 fn affects(advisory: &Advisory, name: &str, version: &Version) -> bool {
+    // Any version that isn't known to be safe is affected, even if there is no patch yet.
     let mut safe = advisory.patched.iter().chain(&advisory.unaffected);
     !advisory.withdrawn && advisory.package == name && !safe.any(|range| range.contains(version))
 }
 
 fn path(lock: &[Package], target: usize) -> Vec<usize> {
+    // Breadth-first search (BFS) from the program at index 0 finds shortest paths. A nonempty path
+    // marks a package as visited, which also handles cycles.
     let mut paths = vec![Vec::new(); lock.len()];
     paths[0].push(0);
     let mut queue = VecDeque::from([0]);
-    while let Some(at) = queue.pop_front() {
-        for &(next, _) in &lock[at].dependencies {
+
+    while let Some(current) = queue.pop_front() {
+        for &(next, _) in &lock[current].dependencies {
             if paths[next].is_empty() {
-                paths[next] = [&paths[at][..], &[next]].concat();
+                paths[next] = [&paths[current][..], &[next]].concat();
                 queue.push_back(next);
             }
         }
@@ -97,16 +101,21 @@ fn upgrade(
     registry: &dyn Registry,
 ) -> Option<Version> {
     let Package { name, version, .. } = &lock[target];
-    let wishes = lock
-        .iter()
-        .flat_map(|package| &package.dependencies)
-        .filter(|(at, _)| *at == target);
+
+    // Every dependent has to accept the new version, or the vulnerable one would stay in the lock
+    // file.
+    let edges = lock.iter().flat_map(|package| &package.dependencies);
+    let incoming: Vec<_> = edges.filter(|(index, _)| *index == target).collect();
+    let is_accepted = |new: &Version| incoming.iter().all(|(_, range)| range.matches(new));
+
+    // Don't trade one vulnerability for another.
+    let is_vulnerable = |new: &Version| advisories.iter().any(|other| affects(other, name, new));
+
     registry
         .versions(name)
         .into_iter()
         .filter(|new| new > version && new.pre.is_empty())
-        .filter(|new| wishes.clone().all(|(_, wish)| wish.matches(new)))
-        .filter(|new| !advisories.iter().any(|each| affects(each, name, new)))
+        .filter(|new| is_accepted(new) && !is_vulnerable(new))
         .min()
 }
 
@@ -117,7 +126,8 @@ pub fn audit(
     today: Date,
     registry: &dyn Registry,
 ) -> Vec<Finding> {
-    let ignored = |advisory: &Advisory| {
+    // An exception needs a reason and an expiration date, or it would hide a finding forever.
+    let is_ignored = |advisory: &Advisory| {
         ignores.iter().any(|ignore| {
             ignore.advisory == advisory.id
                 && ignore.package == advisory.package
@@ -125,15 +135,17 @@ pub fn audit(
                 && ignore.last_day.is_some_and(|last| today <= last)
         })
     };
+
     let mut findings = Vec::new();
-    for advisory in advisories.iter().filter(|advisory| !ignored(advisory)) {
-        for (at, package) in lock.iter().enumerate() {
+    for advisory in advisories.iter().filter(|advisory| !is_ignored(advisory)) {
+        // A lock file can contain several versions of one package, so check them all.
+        for (index, package) in lock.iter().enumerate() {
             if affects(advisory, &package.name, &package.version) {
                 findings.push(Finding {
                     advisory: advisory.id.clone(),
-                    package: at,
-                    path: path(lock, at),
-                    upgrade: upgrade(lock, at, advisories, registry),
+                    package: index,
+                    path: path(lock, index),
+                    upgrade: upgrade(lock, index, advisories, registry),
                 });
             }
         }
@@ -148,7 +160,7 @@ pub fn tampered(lock: &[Package], registry: &dyn Registry) -> Vec<usize> {
             .as_ref()
             .is_some_and(|locked| *locked != checksum(&registry.download(package)))
     };
-    (0..lock.len()).filter(|at| differs(&lock[*at])).collect()
+    (0..lock.len()).filter(|&i| differs(&lock[i])).collect()
 }
 
 #[cfg(test)]

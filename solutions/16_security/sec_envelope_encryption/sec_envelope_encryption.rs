@@ -23,16 +23,19 @@ pub enum VaultError {
 impl From<KmsError> for VaultError {
     fn from(error: KmsError) -> Self {
         match error {
+            // Callers can't tell this from any other tampering, so an attacker learns nothing.
             KmsError::Rejected => Self::Invalid,
             KmsError::Unavailable => Self::Unavailable,
         }
     }
 }
 
+/// Binds a ciphertext to its location, so that it fails to decrypt if it is copied elsewhere.
 fn associated_data(at: Location) -> Vec<u8> {
     let mut aad = HEADER.to_vec();
     aad.extend(at.tenant.to_be_bytes());
     aad.extend(at.row.to_be_bytes());
+    // The length keeps ("ab", "c") distinct from ("a", "bc").
     aad.extend((at.table.len() as u64).to_be_bytes());
     aad.extend(at.table.bytes());
     aad.extend(at.column.bytes());
@@ -56,6 +59,7 @@ pub fn seal(
     at: Location,
     plaintext: &[u8],
 ) -> Result<Vec<u8>, VaultError> {
+    // Each data key encrypts only one value, so even a repeated nonce is harmless.
     let (key, nonce) = (random.key(), random.nonce());
     let wrapped = kms.wrap_key(at.tenant, &key)?;
     let ciphertext = encrypt(&key, &nonce, &associated_data(at), plaintext);
@@ -65,17 +69,23 @@ pub fn seal(
 pub fn open(kms: &dyn Kms, at: Location, record: &[u8]) -> Result<Vec<u8>, VaultError> {
     let (wrapped, payload) = split(record).ok_or(VaultError::Invalid)?;
     let (nonce, ciphertext) = payload.split_first_chunk().ok_or(VaultError::Invalid)?;
+
+    // Ask the KMS every time. A cached data key would keep working after `shred`.
     let key = kms.unwrap_key(at.tenant, wrapped)?;
     decrypt(&key, nonce, &associated_data(at), ciphertext).ok_or(VaultError::Invalid)
 }
 
 pub fn rewrap(kms: &dyn Kms, at: Location, record: &[u8]) -> Result<Vec<u8>, VaultError> {
     let (wrapped, payload) = split(record).ok_or(VaultError::Invalid)?;
+
+    // Only the data key is encrypted again, so rotation is cheap however large the value is.
     let key = kms.unwrap_key(at.tenant, wrapped)?;
     Ok(assemble(&kms.wrap_key(at.tenant, &key)?, payload))
 }
 
 pub fn shred(kms: &dyn Kms, tenant: u64) -> Result<(), VaultError> {
+    // Without the master keys, no copy of the tenant's data keys can be unwrapped, even in a
+    // backup.
     Ok(kms.destroy(tenant)?)
 }
 

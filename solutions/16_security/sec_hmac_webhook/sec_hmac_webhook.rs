@@ -5,6 +5,8 @@ use sha2::{Digest, Sha256};
 
 const BLOCK: usize = 64;
 const TOLERANCE: u64 = 300;
+const INNER_PAD: u8 = 0x36;
+const OUTER_PAD: u8 = 0x5c;
 
 /// The accepted messages. Maps a 32-byte message identifier of your choice to a timestamp.
 pub type Seen = HashMap<[u8; 32], u64>;
@@ -45,16 +47,17 @@ pub fn hmac(hash: fn(&[u8]) -> [u8; 32], key: &[u8], message: &[u8]) -> [u8; 32]
     let key = if key.len() > BLOCK { &hash(key) } else { key };
     let mut block = [0; BLOCK];
     block[..key.len()].copy_from_slice(key);
-    let keyed = |pad: u8, text: &[u8]| hash(&[&block.map(|byte| byte ^ pad), text].concat());
-    keyed(0x5c, &keyed(0x36, message))
+
+    // The outer hash prevents length extension attacks, to which `hash(key, message)` is open.
+    let keyed_hash = |pad: u8, text: &[u8]| hash(&[&block.map(|byte| byte ^ pad), text].concat());
+    keyed_hash(OUTER_PAD, &keyed_hash(INNER_PAD, message))
 }
 
 pub fn ct_eq<B: Byte>(a: &[B], b: &[B]) -> bool {
-    a.len() == b.len()
-        && a.iter()
-            .zip(b)
-            .fold(B::ZERO, |all, (a, b)| all | (*a ^ *b))
-            .is_zero()
+    // Combine the differences without branching. Stopping at the first one would let an attacker
+    // find the signature byte by byte, by timing the responses.
+    let differences = a.iter().zip(b).map(|(a, b)| *a ^ *b);
+    a.len() == b.len() && differences.fold(B::ZERO, B::bitor).is_zero()
 }
 
 pub fn verify(
@@ -64,23 +67,29 @@ pub fn verify(
     now: u64,
     seen: &mut Seen,
 ) -> Result<(), Reject> {
-    let (written, signatures) = parse(header).ok_or(Reject::Malformed)?;
-    let time: u64 = written.parse().map_err(|_| Reject::Malformed)?;
-    let signed = [written.as_bytes(), b".", body].concat();
-    let genuine = secrets.iter().any(|secret| {
+    let (timestamp, signatures) = parse(header).ok_or(Reject::Malformed)?;
+    let time: u64 = timestamp.parse().map_err(|_| Reject::Malformed)?;
+
+    // The signature covers the timestamp, so an attacker can't make an old message look recent.
+    let signed = [timestamp.as_bytes(), b".", body].concat();
+    let is_genuine = secrets.iter().any(|secret| {
         let expected = hex(&hmac(sha256, secret, &signed));
         signatures
             .iter()
             .any(|given| ct_eq(given.as_bytes(), expected.as_bytes()))
     });
-    if !genuine {
+    if !is_genuine {
         return Err(Reject::BadSignature);
     }
-    let recent = |time: u64| time.abs_diff(now) <= TOLERANCE;
-    if !recent(time) {
+
+    let is_recent = |time: u64| time.abs_diff(now) <= TOLERANCE;
+    if !is_recent(time) {
         return Err(Reject::Stale);
     }
-    seen.retain(|_, time| recent(*time));
+
+    // A stale message is rejected above, so it needn't be remembered. Identify a message by its
+    // signed payload, because an attacker can change the rest of the header.
+    seen.retain(|_, time| is_recent(*time));
     match seen.insert(sha256(&signed), time) {
         Some(_) => Err(Reject::Replayed),
         None => Ok(()),

@@ -5,6 +5,9 @@ use subtle::ConstantTimeEq;
 
 const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 const STEP: u64 = 30;
+const FAILURES_TO_LOCK: u32 = 5;
+const FIRST_LOCKOUT_SECONDS: u64 = 60;
+const DIGITS: u32 = 6;
 
 #[derive(Clone, Copy, Debug)]
 pub enum Alg {
@@ -53,8 +56,12 @@ pub fn provisioning_uri(user: u64, key: &[u8]) -> String {
 
 pub fn hotp(key: &[u8], counter: u64, alg: Alg, digits: u32) -> String {
     let mac = mac(alg, key, &counter.to_be_bytes());
+
+    // Dynamic truncation: the low 4 bits of the last byte choose an offset. Clearing the top bit
+    // there makes the number the same in signed and unsigned arithmetic.
     let at = usize::from(mac[mac.len() - 1] & 0x0f);
     let number = u32::from_be_bytes([mac[at] & 0x7f, mac[at + 1], mac[at + 2], mac[at + 3]]);
+    // A code keeps its leading zeros.
     format!("{:01$}", number % 10u32.pow(digits), digits as usize)
 }
 
@@ -65,12 +72,12 @@ pub fn totp(key: &[u8], time: u64, alg: Alg, digits: u32) -> String {
 pub fn base32(bytes: &[u8]) -> String {
     let mut bits = Vec::new();
     for byte in bytes {
-        for shift in (0..8).rev() {
-            bits.push((byte >> shift) & 1);
-        }
+        bits.extend((0..8).rev().map(|shift| (byte >> shift) & 1));
     }
+
     // Pad the last group with zero bits.
     bits.resize(bits.len().next_multiple_of(5), 0);
+
     let mut text = String::new();
     for group in bits.chunks(5) {
         let mut index = 0;
@@ -102,40 +109,47 @@ impl SecondFactor {
     }
 
     pub fn verify(&mut self, code: &str, now: u64) -> Result<(), Denied> {
-        self.unlocked(now)?;
+        self.check_unlocked(now)?;
+
+        // Allow one step of clock drift in each direction, but never a step that has been used, so
+        // that an intercepted code can't be replayed.
         let step = now / STEP;
         let first = step.saturating_sub(1).max(self.first_unused_step);
-        let found =
-            (first..=step + 1).rfind(|step| same(code, &hotp(&self.key, *step, Alg::Sha1, 6)));
+        let is_match = |step: &u64| same(code, &hotp(&self.key, *step, Alg::Sha1, DIGITS));
+        let found = (first..=step + 1).rfind(is_match);
         if let Some(used) = found {
             self.first_unused_step = used + 1;
         }
-        self.count(found.is_some(), now)
+        self.record_attempt(found.is_some(), now)
     }
 
     pub fn recover(&mut self, code: &str, now: u64) -> Result<(), Denied> {
-        self.unlocked(now)?;
+        self.check_unlocked(now)?;
+
+        // A recovery code works only once, so a match removes it.
         let (typed, before) = (fingerprint(code), self.recovery.len());
         self.recovery.retain(|stored| *stored != typed);
-        self.count(self.recovery.len() < before, now)
+        self.record_attempt(self.recovery.len() < before, now)
     }
 
-    fn unlocked(&self, now: u64) -> Result<(), Denied> {
+    fn check_unlocked(&self, now: u64) -> Result<(), Denied> {
         if now < self.locked_until {
             return Err(Denied::Locked);
         }
         Ok(())
     }
 
-    fn count(&mut self, right: bool, now: u64) -> Result<(), Denied> {
-        if right {
+    fn record_attempt(&mut self, succeeded: bool, now: u64) -> Result<(), Denied> {
+        if succeeded {
             self.failures = 0;
             return Ok(());
         }
+
+        // There are only a million codes, so the lockout doubles to make guessing hopeless.
         self.failures += 1;
-        if let Some(doublings) = self.failures.checked_sub(5) {
-            self.locked_until =
-                now.saturating_add(2u64.saturating_pow(doublings).saturating_mul(60));
+        if let Some(doublings) = self.failures.checked_sub(FAILURES_TO_LOCK) {
+            let factor = 2u64.saturating_pow(doublings);
+            self.locked_until = now.saturating_add(factor.saturating_mul(FIRST_LOCKOUT_SECONDS));
         }
         Err(Denied::Wrong)
     }
