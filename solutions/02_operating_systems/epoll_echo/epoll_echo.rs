@@ -11,7 +11,7 @@ pub const CHUNK: usize = 1024;
 pub const HIGH_WATER: usize = 4096;
 
 /// Retries an interrupted call, and turns `WouldBlock` into `None`.
-fn attempt<T>(mut call: impl FnMut() -> io::Result<T>) -> io::Result<Option<T>> {
+fn nonblocking<T>(mut call: impl FnMut() -> io::Result<T>) -> io::Result<Option<T>> {
     loop {
         match call() {
             Err(error) if error.kind() == ErrorKind::Interrupted => {}
@@ -30,27 +30,34 @@ struct Connection {
 
 impl Connection {
     fn may_read(&self) -> bool {
+        // Backpressure: a client that doesn't read its responses must not fill our memory.
         !self.eof && self.output.len() < HIGH_WATER
     }
 
     /// Does all the work that is possible without blocking, and returns whether any remains.
-    fn pump(&mut self, sys: &mut impl Sys, fd: Fd) -> io::Result<bool> {
+    fn make_progress(&mut self, sys: &mut impl Sys, fd: Fd) -> io::Result<bool> {
         let mut chunk = [0; CHUNK];
+
+        // Edge-triggered epoll won't report the socket again, so continue until it would block.
         loop {
             while !self.output.is_empty()
-                && let Some(written) = attempt(|| sys.write(fd, &self.output))?
+                && let Some(written) = nonblocking(|| sys.write(fd, &self.output))?
             {
+                // A write may be partial, so keep the rest.
                 self.output.drain(..written);
             }
+
             if !self.may_read() {
                 break;
             }
-            match attempt(|| sys.read(fd, &mut chunk))? {
+            match nonblocking(|| sys.read(fd, &mut chunk))? {
                 None => break,
                 Some(0) => self.eof = true,
                 Some(len) => self.output.extend(chunk[..len].to_ascii_uppercase()),
             }
         }
+
+        // A socket is almost always writable, so ask for that only while there is output to send.
         let interest = Interest {
             read: self.may_read(),
             write: !self.output.is_empty(),
@@ -59,6 +66,8 @@ impl Connection {
             sys.watch(fd, interest)?;
             self.interest = interest;
         }
+
+        // After EOF, the connection stays open until its output has been sent.
         Ok(!self.eof || !self.output.is_empty())
     }
 }
@@ -70,10 +79,12 @@ pub struct EventLoop {
 
 impl EventLoop {
     pub fn turn(&mut self, sys: &mut impl Sys) -> io::Result<()> {
-        for event in attempt(|| sys.wait())?.unwrap_or_default() {
+        for event in nonblocking(|| sys.wait())?.unwrap_or_default() {
             if event.fd == LISTENER {
-                while let Some(fd) = attempt(|| sys.accept())? {
+                // One event can stand for many waiting connections.
+                while let Some(fd) = nonblocking(|| sys.accept())? {
                     self.connections.insert(fd, Connection::default());
+                    // This also registers the connection's first interest.
                     self.serve(sys, fd);
                 }
             } else {
@@ -83,9 +94,10 @@ impl EventLoop {
         Ok(())
     }
 
+    /// Closes the connection once it has no work left. An I/O error also ends only this connection.
     fn serve(&mut self, sys: &mut impl Sys, fd: Fd) {
         if let Some(connection) = self.connections.get_mut(&fd)
-            && !connection.pump(sys, fd).unwrap_or(false)
+            && !connection.make_progress(sys, fd).unwrap_or(false)
         {
             self.connections.remove(&fd);
             sys.close(fd);

@@ -29,6 +29,9 @@ impl Default for Condvar {
 
 impl Condvar {
     pub fn wait<'a, T>(&self, guard: Guard<'a, T>) -> Guard<'a, T> {
+        // Read the counter before unlocking. A notification after the unlock then changes it, and
+        // the futex doesn't sleep, so the wakeup isn't lost.
+        //
         // The mutex synchronizes access to the data, so Relaxed is enough for the counter.
         let seen = self.counter.load(Ordering::Relaxed);
         let mutex = guard.unlock();
@@ -37,6 +40,7 @@ impl Condvar {
     }
 
     pub fn notify_one(&self) {
+        // Change the counter first, for a waiter that has unlocked but isn't asleep yet.
         self.counter.fetch_add(1, Ordering::Relaxed);
         self.counter.wake(1);
     }
@@ -76,13 +80,17 @@ impl<T> BoundedBuffer<T> {
 
     pub fn push(&self, item: T) -> Result<(), T> {
         let mut state = self.state.lock();
+        // Use a loop, because a wakeup may be spurious, or another producer may take the slot
+        // first.
         while state.items.len() == self.capacity && !state.closed {
             state = self.not_full.wait(state);
         }
         if state.closed {
             return Err(item);
         }
+
         state.items.push_back(item);
+        // Unlock first, so that the woken consumer doesn't block on the mutex right away.
         drop(state);
         self.not_empty.notify_one();
         Ok(())
@@ -93,6 +101,8 @@ impl<T> BoundedBuffer<T> {
         while state.items.is_empty() && !state.closed {
             state = self.not_empty.wait(state);
         }
+
+        // A closed buffer still returns its remaining items.
         let item = state.items.pop_front()?;
         drop(state);
         self.not_full.notify_one();
@@ -101,6 +111,7 @@ impl<T> BoundedBuffer<T> {
 
     pub fn close(&self) {
         self.state.lock().closed = true;
+        // Any number of producers and consumers may be asleep, and all of them have to return.
         self.not_empty.notify_all();
         self.not_full.notify_all();
     }

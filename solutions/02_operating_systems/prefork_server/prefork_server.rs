@@ -6,12 +6,15 @@ mod sandbox;
 pub mod sys;
 
 pub const GRACE: u64 = 30_000;
+const FIRST_BACKOFF: u64 = 100;
+const MAX_BACKOFF: u64 = 10_000;
 
 pub fn backoff(failures: u32) -> u64 {
     match failures {
         0 => 0,
-        1..=7 => 100 << (failures - 1),
-        _ => 10_000,
+        // The eighth delay would exceed the maximum, and a much larger shift would overflow.
+        1..=7 => FIRST_BACKOFF << (failures - 1),
+        _ => MAX_BACKOFF,
     }
 }
 
@@ -45,13 +48,19 @@ pub mod linux {
     /// Runs in a worker and returns its exit code. The worker reports that it is ready by
     /// sending its PID to `ready`.
     fn run_worker(listener: &TcpListener, app: &impl App, generation: u32, ready: &Channel) -> u8 {
+        // The worker inherits the master's blocked signals, but SIGTERM must kill it during
+        // startup.
         sys::set_blocked(&[]);
         app.start(generation);
+
+        // From here on, SIGTERM is blocked and only checked between connections, so it never
+        // interrupts a request.
         let stop = Signals::new(&[SIGTERM]);
         ready.send(my_pid());
         while stop.take().is_none() {
             match listener.accept() {
                 Ok((stream, _)) => app.serve(stream),
+                // The listener is non-blocking, so sleep until there is a connection or a signal.
                 Err(_) => poll(&[stop.fd(), listener.as_raw_fd()]),
             }
         }
@@ -72,8 +81,9 @@ pub mod linux {
         state: State,
     }
 
+    /// A worker that is due to be forked, with the number of consecutive failed starts in its slot.
     #[derive(Clone, Copy, Debug)]
-    struct Start {
+    struct ScheduledStart {
         at: u64,
         failures: u32,
     }
@@ -84,22 +94,22 @@ pub mod linux {
         generation: u32,
         stopping: bool,
         workers: BTreeMap<Pid, Worker>,
-        scheduled: Vec<Start>,
+        scheduled: Vec<ScheduledStart>,
     }
 
     impl Pool {
+        /// Begins a new generation, which replaces any starts that were scheduled for the old one.
         fn reload(&mut self, now: u64) {
             self.generation += 1;
-            self.scheduled = vec![
-                Start {
-                    at: now,
-                    failures: 0
-                };
-                self.size
-            ];
+            let start = ScheduledStart {
+                at: now,
+                failures: 0,
+            };
+            self.scheduled = vec![start; self.size];
         }
 
         fn mark_ready(&mut self, pid: Pid) {
+            // A worker that is already draining must not go back to being ready.
             if let Some(worker) = self.workers.get_mut(&pid)
                 && let State::Starting { .. } = worker.state
             {
@@ -107,15 +117,18 @@ pub mod linux {
             }
         }
 
+        /// Schedules a replacement, unless the worker belongs to an older generation.
         fn exited(&mut self, pid: Pid, now: u64) {
             if let Some(worker) = self.workers.remove(&pid)
                 && worker.generation == self.generation
             {
+                // Back off only after a failed start, so that a bad configuration doesn't cause a
+                // fork loop.
                 let failures = match worker.state {
                     State::Starting { failures } => failures + 1,
                     _ => 0,
                 };
-                self.scheduled.push(Start {
+                self.scheduled.push(ScheduledStart {
                     at: now + backoff(failures),
                     failures,
                 });
@@ -124,14 +137,17 @@ pub mod linux {
 
         /// Drains the workers that are no longer needed, and kills those that are out of time.
         fn retire(&mut self, now: u64) {
+            // The old generation keeps serving until the whole new one is ready.
             let ready = self.workers.values().filter(|worker| {
                 worker.generation == self.generation && worker.state == State::Ready
             });
-            let replaced = ready.count() == self.size;
+            let is_replaced = ready.count() == self.size;
+
             for (&pid, worker) in &mut self.workers {
-                let unneeded = self.stopping || (replaced && worker.generation < self.generation);
+                let is_unneeded =
+                    self.stopping || (is_replaced && worker.generation < self.generation);
                 match worker.state {
-                    State::Starting { .. } | State::Ready if unneeded => {
+                    State::Starting { .. } | State::Ready if is_unneeded => {
                         sys::kill(pid, SIGTERM);
                         worker.state = State::Draining {
                             deadline: now + GRACE,
@@ -158,8 +174,10 @@ pub mod linux {
             ..Pool::default()
         };
         pool.reload(0);
+
         loop {
             let now = clock.now();
+
             while let Some(pid) = ready.take() {
                 pool.mark_ready(pid);
             }
@@ -170,13 +188,17 @@ pub mod linux {
                     _ => {}
                 }
             }
+            // Several exits can produce a single SIGCHLD, so reap until none is left.
             while let Some((pid, _)) = sys::try_reap() {
                 pool.exited(pid, now);
             }
+
             if pool.stopping {
                 pool.scheduled.clear();
             }
-            for Start { failures, .. } in pool.scheduled.extract_if(.., |start| start.at <= now) {
+            for ScheduledStart { failures, .. } in
+                pool.scheduled.extract_if(.., |start| start.at <= now)
+            {
                 let generation = pool.generation;
                 let pid = sys::fork(|| run_worker(listener, app, generation, &ready));
                 pool.workers.insert(
@@ -187,10 +209,12 @@ pub mod linux {
                     },
                 );
             }
+
             pool.retire(now);
             if pool.stopping && pool.workers.is_empty() {
                 return;
             }
+
             poll(&[signals.fd(), ready.fd(), clock.fd()]);
         }
     }

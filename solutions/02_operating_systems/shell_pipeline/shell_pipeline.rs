@@ -4,11 +4,13 @@ mod process;
 mod sandbox;
 
 pub fn pipeline_status(statuses: &[u8], pipefail: bool) -> u8 {
-    statuses
-        .iter()
-        .copied()
-        .rfind(|&status| !pipefail || status != 0)
-        .unwrap_or(0)
+    let mut from_last = statuses.iter().copied().rev();
+    let status = if pipefail {
+        from_last.find(|&status| status != 0)
+    } else {
+        from_last.next()
+    };
+    status.unwrap_or(0)
 }
 
 // The calls you need:
@@ -42,10 +44,13 @@ pub mod linux {
             let (reader, stdout) = io::pipe()?;
             // SAFETY: both descriptors are open, and these calls affect only the child.
             children.push(spawn(argv, || unsafe {
-                libc::dup2(stdin.as_raw_fd(), 0);
-                libc::dup2(stdout.as_raw_fd(), 1);
+                libc::dup2(stdin.as_raw_fd(), libc::STDIN_FILENO);
+                libc::dup2(stdout.as_raw_fd(), libc::STDOUT_FILENO);
                 libc::signal(libc::SIGPIPE, libc::SIG_DFL);
             })?);
+
+            // The parent closes its copies of both of this stage's pipe ends here. An open write
+            // end would prevent EOF, and an open read end would prevent SIGPIPE.
             stdin = reader;
         }
         Ok(stdin)
@@ -53,6 +58,7 @@ pub mod linux {
 
     fn feed(mut pipe: io::PipeWriter, input: &[u8]) -> io::Result<()> {
         match pipe.write_all(input) {
+            // The first stage doesn't have to read all of its input.
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
             result => result,
         }
@@ -62,14 +68,19 @@ pub mod linux {
     pub fn run_pipeline(stages: &[&[&str]], input: &[u8]) -> io::Result<Output> {
         let (reader, writer) = io::pipe()?;
         let (mut children, mut stdout) = (Vec::new(), Vec::new());
+
         // The closure owns `writer`, so the stages see EOF even if `start` fails.
-        let result = start(stages, reader, &mut children).and_then(|mut last| {
+        let result = start(stages, reader, &mut children).and_then(|mut last_stdout| {
             std::thread::scope(|scope| {
+                // Write and read at the same time. Otherwise, the pipes fill up and everyone
+                // deadlocks.
                 let feeder = scope.spawn(|| feed(writer, input));
-                last.read_to_end(&mut stdout)?;
+                last_stdout.read_to_end(&mut stdout)?;
                 feeder.join().expect("`feed` doesn't panic")
             })
         });
+
+        // Reap the stages even after an error, so that none is left as a zombie.
         let statuses = children.into_iter().map(Child::wait).collect();
         result?;
         Ok(Output { stdout, statuses })
