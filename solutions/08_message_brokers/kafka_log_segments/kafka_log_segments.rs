@@ -13,6 +13,7 @@ struct Segment {
 impl Segment {
     fn create(disk: &Disk, base: u64) -> io::Result<Self> {
         let file = disk.create(&log_name(base))?;
+        // A crash could otherwise lose the file, along with the records that were flushed to it.
         disk.sync_dir()?;
         Ok(Self {
             base,
@@ -21,16 +22,24 @@ impl Segment {
         })
     }
 
-    fn open(disk: &Disk, base: u64, sealed: bool) -> io::Result<Self> {
+    fn open_sealed(disk: &Disk, base: u64) -> io::Result<Self> {
+        let Some(index) = Index::load(disk, base)? else {
+            return Self::recover(disk, base);
+        };
         let file = disk.open(&log_name(base))?;
-        if sealed && let Some(index) = Index::load(disk, base)? {
-            return Ok(Self { base, file, index });
-        }
+        Ok(Self { base, file, index })
+    }
+
+    /// Rebuilds a segment's index from its records, and removes a torn record at the end.
+    fn recover(disk: &Disk, base: u64) -> io::Result<Self> {
+        let file = disk.open(&log_name(base))?;
         let bytes = file.read()?;
         let mut index = Index::default();
         while let Some((record, size)) = Record::decode(&bytes[index.bytes as usize..]) {
             index.add(&record, size);
         }
+
+        // New records must not land behind the invalid bytes, where the next scan would miss them.
         if index.bytes < bytes.len() as u64 {
             file.truncate(index.bytes)?;
         }
@@ -53,15 +62,18 @@ impl Log {
             .iter()
             .filter_map(|name| parse_log_name(name))
             .collect();
+
         let active = match bases.pop() {
-            Some(base) => Segment::open(disk, base, false)?,
+            // The active segment's index file may be stale, so always scan that segment.
+            Some(base) => Segment::recover(disk, base)?,
             None => Segment::create(disk, 0)?,
         };
         // The previous process may have stopped before it synced the directory.
         disk.sync_dir()?;
+
         let sealed = bases
             .into_iter()
-            .map(|base| Segment::open(disk, base, true))
+            .map(|base| Segment::open_sealed(disk, base))
             .collect::<io::Result<_>>()?;
         Ok(Self {
             disk: disk.clone(),
@@ -73,8 +85,8 @@ impl Log {
 
     /// From the log start offset to the offset that the next record will get.
     pub fn offsets(&self) -> Range<u64> {
-        self.sealed.first().unwrap_or(&self.active).base
-            ..self.active.base + self.active.index.records
+        let oldest = self.sealed.first().unwrap_or(&self.active);
+        oldest.base..self.active.base + self.active.index.records
     }
 
     /// Returns the record's offset.
@@ -85,13 +97,17 @@ impl Log {
             value: value.to_vec(),
         };
         let bytes = record.encode();
+
         let used = self.active.index.bytes;
         if used > 0 && used + bytes.len() as u64 > self.segment_bytes {
+            // Sync the old segment before the new one exists, or a crash could leave a gap between
+            // them.
             self.flush()?;
             self.active.index.save(&self.disk, self.active.base)?;
             let next = Segment::create(&self.disk, record.offset)?;
             self.sealed.push(std::mem::replace(&mut self.active, next));
         }
+
         self.active.file.append(&bytes)?;
         self.active.index.add(&record, bytes.len());
         Ok(record.offset)
@@ -105,14 +121,16 @@ impl Log {
         if !self.offsets().contains(&offset) {
             return Ok(None);
         }
+
         let segment = if offset >= self.active.base {
             &self.active
         } else {
-            &self.sealed[self
-                .sealed
-                .partition_point(|segment| segment.base <= offset)
-                - 1]
+            // The record is in the last segment that starts at or before its offset.
+            let is_not_later = |segment: &Segment| segment.base <= offset;
+            &self.sealed[self.sealed.partition_point(is_not_later) - 1]
         };
+
+        // The index is sparse, so it only narrows the search to a short range, which we scan.
         let range = segment.index.locate(offset);
         let bytes = segment
             .file
@@ -131,17 +149,20 @@ impl Log {
     }
 
     pub fn retain(&mut self, cutoff: u64, keep_bytes: u64) -> io::Result<()> {
-        let mut total: u64 = self
+        let mut newer_bytes: u64 = self
             .sealed
             .iter()
             .chain([&self.active])
             .map(|segment| segment.index.bytes)
             .sum();
+
         while let Some(oldest) = self.sealed.first() {
-            total -= oldest.index.bytes;
-            if oldest.index.max_timestamp >= cutoff && total < keep_bytes {
+            newer_bytes -= oldest.index.bytes;
+            // Keep a segment only if it is recent enough and the size limit has room for it.
+            if oldest.index.max_timestamp >= cutoff && newer_bytes < keep_bytes {
                 break;
             }
+
             if self.disk.exists(&index_name(oldest.base))? {
                 self.disk.remove(&index_name(oldest.base))?;
             }
