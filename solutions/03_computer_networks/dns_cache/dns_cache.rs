@@ -89,6 +89,7 @@ impl Cache {
             return;
         };
         let (name, record_type) = (first.name.clone(), first.data.record_type());
+        // The records of a set expire together, so that the cache never returns part of one.
         let ttl = records.iter().map(|record| record.ttl).map(lifetime).min();
         self.keep(&name, Some(record_type), Known::Records(records), ttl);
     }
@@ -108,16 +109,20 @@ impl Cache {
     /// Returns the unexpired answer for a name and type, if there is one.
     pub fn get(&self, name: &Name, record_type: Type) -> Option<Known> {
         let types = self.names.get(name)?;
+        // An NXDOMAIN, stored under `None`, applies to every type.
         let entry = types.get(&None).or_else(|| types.get(&Some(record_type)))?;
+
         let left = entry.end.saturating_sub(self.clock.now());
         if left.is_zero() {
             return None;
         }
+
+        // Return the remaining TTL, or a cache downstream would keep the records for too long.
         let mut known = entry.known.clone();
         if let Known::Records(records) = &mut known {
-            records
-                .iter_mut()
-                .for_each(|record| record.ttl = left.as_secs() as u32);
+            for record in records {
+                record.ttl = left.as_secs() as u32;
+            }
         }
         Some(known)
     }
@@ -127,10 +132,15 @@ impl Cache {
         // An uncacheable answer expires immediately, but it still replaces the previous entry.
         let ttl = ttl.unwrap_or(0);
         let end = self.clock.now() + Duration::from_secs(u64::from(ttl));
+
+        // The newest answer wins: NXDOMAIN replaces everything, and any other answer proves that
+        // the name exists.
         let types = self.names.entry(name.clone()).or_default();
-        match of {
-            None => types.clear(),
-            Some(_) => _ = types.remove(&None),
+        let is_nx_domain = of.is_none();
+        if is_nx_domain {
+            types.clear();
+        } else {
+            types.remove(&None);
         }
         types.insert(of, Entry { known, end });
     }
@@ -138,6 +148,7 @@ impl Cache {
 
 /// Returns how long something with this TTL may be cached.
 fn lifetime(ttl: u32) -> u32 {
+    // The cap limits the damage from a mistyped or malicious TTL.
     ttl.min(WEEK)
 }
 

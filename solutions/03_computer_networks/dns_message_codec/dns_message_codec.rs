@@ -86,8 +86,11 @@ const MX: u16 = 15;
 const TXT: u16 = 16;
 const AAAA: u16 = 28;
 
+const HEADER_LEN: usize = 12;
+
 fn read_flags(id: u16, flags: u16) -> Header {
-    let bit = |n: u32| flags >> n & 1 == 1;
+    // Bit 15 is the highest. The opcode is in bits 11 to 14, and the rcode is in bits 0 to 3.
+    let bit = |n: u32| (flags >> n) & 1 == 1;
     Header {
         id,
         response: bit(15),
@@ -107,6 +110,7 @@ fn read_record(reader: &mut Reader) -> Result<Record, Malformed> {
     let ttl = reader.u32()?;
     let length = usize::from(reader.u16()?);
     let end = reader.at + length;
+
     let data = match rtype {
         A => Data::A(Ipv4Addr::from(reader.array::<4>()?)),
         NS => Data::Ns(reader.name()?),
@@ -127,6 +131,7 @@ fn read_record(reader: &mut Reader) -> Result<Record, Malformed> {
         },
         TXT => {
             let mut strings = Vec::new();
+            // A TXT record needs at least one string. Without one, this reads past `end` and fails.
             while reader.at < end || strings.is_empty() {
                 let [length] = reader.array()?;
                 strings.push(reader.take(usize::from(length))?.to_vec());
@@ -139,9 +144,13 @@ fn read_record(reader: &mut Reader) -> Result<Record, Malformed> {
             octets: reader.take(length)?.to_vec(),
         },
     };
+
+    // If the length and the data disagree, two parsers could start the next record at different
+    // offsets.
     if reader.at != end {
         return Err(Malformed("the data does not match its declared length"));
     }
+
     Ok(Record {
         name,
         class,
@@ -155,15 +164,19 @@ pub fn decode(packet: &[u8]) -> Result<Message, Malformed> {
     let mut reader = Reader { packet, at: 0 };
     let id = reader.u16()?;
     let header = read_flags(id, reader.u16()?);
+
     let mut counts = [0; 4];
     for count in &mut counts {
         *count = reader.u16()?;
     }
     let [questions, answers, authorities, additionals] = counts;
+
     let mut message = Message {
         header,
         ..Message::default()
     };
+
+    // The counts are untrusted, so don't preallocate. A false count fails at the end of the packet.
     for _ in 0..questions {
         message.questions.push(Question {
             name: reader.name()?,
@@ -180,6 +193,7 @@ pub fn decode(packet: &[u8]) -> Result<Message, Malformed> {
             records.push(read_record(&mut reader)?);
         }
     }
+
     Ok(message)
 }
 
@@ -199,6 +213,8 @@ fn write_record(record: &Record, names: &mut NameWriter, out: &mut Vec<u8>) {
     out.extend(record.data.rtype().to_be_bytes());
     out.extend(record.class.to_be_bytes());
     out.extend(record.ttl.to_be_bytes());
+
+    // Name compression determines the data's length, so reserve the field and fill it in afterward.
     out.extend([0, 0]);
     let start = out.len();
     match &record.data {
@@ -227,6 +243,7 @@ fn write_record(record: &Record, names: &mut NameWriter, out: &mut Vec<u8>) {
         Data::Aaaa(address) => out.extend(address.octets()),
         Data::Other { octets, .. } => out.extend(octets),
     }
+
     let length = (out.len() - start) as u16;
     out[start - 2..start].copy_from_slice(&length.to_be_bytes());
 }
@@ -234,35 +251,43 @@ fn write_record(record: &Record, names: &mut NameWriter, out: &mut Vec<u8>) {
 /// Encodes a message in at most `limit` octets. The header and questions are written even if they
 /// exceed the limit.
 pub fn encode(message: &Message, limit: usize) -> Vec<u8> {
-    let mut out = vec![0; 12];
+    // The counts aren't known yet, so the header is filled in last.
+    let mut out = vec![0; HEADER_LEN];
     let mut names = NameWriter::default();
     for question in &message.questions {
         names.write(&question.name, &mut out);
         out.extend(question.rtype.to_be_bytes());
         out.extend(question.class.to_be_bytes());
     }
+
     let sections = [&message.answers, &message.authorities, &message.additionals];
     let mut counts = [0_u16; 3];
     'sections: for (section, count) in sections.iter().zip(&mut counts) {
         for set in section.chunk_by(same_set) {
-            let before = out.len();
+            let set_start = out.len();
             for record in set {
                 write_record(record, &mut names, &mut out);
             }
+
+            // Omit the whole set, because a resolver would cache a partial one as if it were
+            // complete. Stop here, too, since `names` may now point to removed bytes.
             if out.len() > limit {
-                out.truncate(before);
+                out.truncate(set_start);
                 break 'sections;
             }
             *count += set.len() as u16;
         }
     }
-    let mut header = message.header;
-    header.truncated |= usize::from(counts[0]) < message.answers.len()
-        || usize::from(counts[1]) < message.authorities.len()
-        || message.additionals[usize::from(counts[2])..]
-            .iter()
-            .any(|record| is_glue(record, &message.authorities));
+
+    // The truncated bit makes the client retry over TCP, so set it only for required records.
     let [answers, authorities, additionals] = counts;
+    let mut header = message.header;
+    header.truncated |= usize::from(answers) < message.answers.len()
+        || usize::from(authorities) < message.authorities.len();
+    let omitted = &message.additionals[usize::from(additionals)..];
+    let is_required = |record| is_glue(record, &message.authorities);
+    header.truncated |= omitted.iter().any(is_required);
+
     let words = [
         header.id,
         flags(&header),

@@ -7,6 +7,8 @@ use std::time::Duration;
 const MAX_ALIASES: usize = 16;
 /// The maximum number of queries in one call to `resolve`.
 const MAX_QUERIES: u32 = 100;
+/// How many times each server is queried. The second round makes up for a lost packet.
+const ROUNDS: usize = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ResolveError {
@@ -71,12 +73,15 @@ impl<T: Transport> Resolver<T> {
     fn follow(&mut self, name: &Name, of: Type) -> Result<Vec<Record>, ResolveError> {
         let mut found = Vec::new();
         let mut name = name.clone();
+        // The limit ends a cycle of aliases.
         for _ in 0..=MAX_ALIASES {
             let records = match self.find(&name, of)? {
                 Known::Records(records) => records,
                 Known::NoData => return Err(ResolveError::NoData),
                 Known::NxDomain => return Err(ResolveError::NxDomain),
             };
+
+            // A query for the CNAME record itself doesn't follow the alias.
             let alias = records.iter().find_map(|record| match &record.data {
                 Data::Cname(target) if of != Type::Cname => Some(target.clone()),
                 _ => None,
@@ -96,9 +101,11 @@ impl<T: Transport> Resolver<T> {
         if let Some(known) = self.cache.get(name, of) {
             return Ok(known);
         }
+        // A cached alias applies to queries of every type.
         if let Some(alias @ Known::Records(_)) = self.cache.get(name, Type::Cname) {
             return Ok(alias);
         }
+
         let question = Question {
             name: name.clone(),
             of,
@@ -115,22 +122,27 @@ impl<T: Transport> Resolver<T> {
 
     /// Returns the cached zone that is closest to a name, or the root.
     fn closest_zone(&self, name: &Name) -> Zone {
-        for name in name.ancestors() {
-            let Some(Known::Records(records)) = self.cache.get(&name, Type::Ns) else {
+        for zone_name in name.ancestors() {
+            let Some(Known::Records(records)) = self.cache.get(&zone_name, Type::Ns) else {
                 continue;
             };
-            let servers = records.iter().filter_map(Record::server);
-            let servers = servers.map(|server| (server.clone(), self.cached_addresses(server)));
-            let servers: Vec<_> = servers.collect();
+            let server_names = records.iter().filter_map(Record::server);
+            let with_addresses = |server: &Name| (server.clone(), self.cached_addresses(server));
+            let servers: Vec<_> = server_names.map(with_addresses).collect();
+
             // If a server is inside its own zone and its address is unknown, only the parent zone
             // can provide it.
-            let is_of_use = |(server, addresses): &(Name, Vec<Ipv4Addr>)| {
-                !addresses.is_empty() || !server.is_in(&name)
+            let is_reachable = |(server, addresses): &(Name, Vec<Ipv4Addr>)| {
+                !addresses.is_empty() || !server.is_in(&zone_name)
             };
-            if servers.iter().any(is_of_use) {
-                return Zone { name, servers };
+            if servers.iter().any(is_reachable) {
+                return Zone {
+                    name: zone_name,
+                    servers,
+                };
             }
         }
+
         let root = Name::new("");
         Zone {
             name: root.clone(),
@@ -148,7 +160,7 @@ impl<T: Transport> Resolver<T> {
 
     /// Queries a zone's servers one at a time, for up to two rounds.
     fn ask(&mut self, zone: &Zone, question: &Question) -> Result<Reply, ResolveError> {
-        for _ in 0..2 {
+        for _ in 0..ROUNDS {
             for (server, addresses) in &zone.servers {
                 let addresses = if addresses.is_empty() {
                     self.find_server(server)
@@ -168,9 +180,11 @@ impl<T: Transport> Resolver<T> {
     /// Resolves the addresses of a server in another zone. Returns no addresses if it is already
     /// being resolved.
     fn find_server(&mut self, server: &Name) -> Vec<Ipv4Addr> {
+        // Name servers that depend on each other would otherwise cause endless recursion.
         if self.waiting.contains(server) || !self.take_step() {
             return Vec::new();
         }
+
         self.waiting.push(server.clone());
         let found = self.follow(server, Type::A).unwrap_or_default();
         self.waiting.pop();
@@ -189,14 +203,17 @@ impl<T: Transport> Resolver<T> {
         if !self.take_step() {
             return None;
         }
+
         let query = Query {
             id: fresh_id(),
             question: question.clone(),
         };
         let response = self.transport.exchange(server, &query)?;
+        // A forged response has to guess the ID and match the question.
         if response.id != query.id || response.question != query.question {
             return None;
         }
+
         match response.code {
             Code::NoError | Code::NxDomain if response.authoritative => {
                 Some(Reply::Known(self.read_answer(&response)))
@@ -209,6 +226,8 @@ impl<T: Transport> Resolver<T> {
     /// Extracts the answer to the question from an authoritative response.
     fn read_answer(&mut self, response: &Response) -> Known {
         let Question { name, of } = &response.question;
+        // An alias takes precedence over `NxDomain`, which then refers to its target. Records for
+        // other names are ignored, because they could poison the cache.
         for wanted in [*of, Type::Cname] {
             let records = select(&response.answers, |record| {
                 record.name == *name && record.data.record_type() == wanted
@@ -218,6 +237,9 @@ impl<T: Transport> Resolver<T> {
                 return Known::Records(records);
             }
         }
+
+        // This is a negative answer. Only a zone that contains the name may say how long to cache
+        // it.
         let mut authority = response.authority.iter();
         let soa = authority
             .find(|record| record.data.record_type() == Type::Soa && name.is_in(&record.name));
@@ -231,6 +253,7 @@ impl<T: Transport> Resolver<T> {
 
     /// Returns the zone that a response refers to, if it is on the path from `zone` to the name.
     fn read_referral(&mut self, zone: &Zone, response: &Response) -> Option<Reply> {
+        // The bailiwick rule: a server may only delegate names below its own zone.
         let leads_down = |record: &&Record| {
             record.server().is_some()
                 && record.name != zone.name
@@ -241,8 +264,11 @@ impl<T: Transport> Resolver<T> {
         let records = select(&response.authority, |record| {
             record.server().is_some() && record.name == child
         });
+
         let mut servers = Vec::new();
         for server in records.iter().filter_map(Record::server) {
+            // Trust glue only for names in the queried zone, or any server could plant an address
+            // for someone else's name.
             let glue = select(&response.additional, |record| {
                 record.name == *server && record.address().is_some() && server.is_in(&zone.name)
             });
@@ -254,9 +280,12 @@ impl<T: Transport> Resolver<T> {
             self.cache.put(glue);
             servers.push((server.clone(), addresses));
         }
+
         self.cache.put(records);
-        let name = child;
-        Some(Reply::Referral(Zone { name, servers }))
+        Some(Reply::Referral(Zone {
+            name: child,
+            servers,
+        }))
     }
 }
 

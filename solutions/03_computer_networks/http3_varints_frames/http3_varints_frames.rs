@@ -42,6 +42,9 @@ const PUSH_PROMISE: u64 = 5;
 const GOAWAY: u64 = 7;
 const MAX_PUSH_ID: u64 = 13;
 
+/// These settings only exist in HTTP/2, and their identifiers are reserved in HTTP/3.
+const HTTP2_SETTINGS: [u64; 4] = [2, 3, 4, 5];
+
 /// The state of a stream, which determines what may come next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
@@ -93,10 +96,15 @@ impl H3Reader {
             (Stage::ControlStart, _) => return Err(MissingSettings),
             (Stage::Control, CANCEL_PUSH | GOAWAY | MAX_PUSH_ID) => {}
             (Stage::Start | Stage::Body, HEADERS) => {}
+            // DATA isn't buffered, so it may have any length.
             (Stage::Body, DATA) => return Ok(()),
+            // The types up to 9 include those that only HTTP/2 has.
             (_, 0..=9 | MAX_PUSH_ID) => return Err(FrameUnexpected),
+            // Skipping unknown types is what allows the protocol to be extended.
             _ => return Ok(()),
         }
+
+        // The remaining frames are buffered, so reject a long one before its payload arrives.
         if length > MAX_KEPT {
             return Err(ExcessiveLoad);
         }
@@ -115,19 +123,23 @@ impl H3Reader {
             self.stage = Stage::Done;
             return Ok(Event::Trailers(fields));
         }
+
         if kind == SETTINGS {
             self.stage = Stage::Control;
             let mut settings: Vec<(u64, u64)> = Vec::new();
             while !payload.is_empty() {
                 let id = varint(&mut payload).ok_or(FrameError)?;
                 let value = varint(&mut payload).ok_or(FrameError)?;
-                if (2..=5).contains(&id) || settings.iter().any(|(other, _)| *other == id) {
+                let is_duplicate = settings.iter().any(|(other, _)| *other == id);
+                if HTTP2_SETTINGS.contains(&id) || is_duplicate {
                     return Err(SettingsError);
                 }
                 settings.push((id, value));
             }
             return Ok(Event::Settings(settings));
         }
+
+        // The other control frames contain exactly one integer.
         let id = varint(&mut payload).ok_or(FrameError)?;
         if !payload.is_empty() {
             return Err(FrameError);
@@ -146,6 +158,8 @@ impl H3Reader {
             let (kind, left) = match self.frame {
                 Some(frame) => frame,
                 None => {
+                    // The type and length can be split anywhere, so collect one byte at a time
+                    // until both can be parsed.
                     self.kept.push(octets[0]);
                     octets = &octets[1..];
                     let mut head = &self.kept[..];
@@ -157,14 +171,18 @@ impl H3Reader {
                     (kind, length)
                 }
             };
-            let (part, rest) = octets.split_at(octets.len().min(left as usize));
-            let left = left - part.len() as u64;
+
+            // This also runs with no input left, which completes a frame with an empty payload.
+            let (chunk, rest) = octets.split_at(octets.len().min(left as usize));
+            let left = left - chunk.len() as u64;
             octets = rest;
             self.frame = (left > 0).then_some((kind, left));
+
+            // Pass DATA on and skip unknown frames as they arrive, because they can be huge.
             match kind {
-                DATA => events.push(Event::Data(part.to_vec())),
+                DATA => events.push(Event::Data(chunk.to_vec())),
                 HEADERS | CANCEL_PUSH | SETTINGS | GOAWAY | MAX_PUSH_ID => {
-                    self.kept.extend(part);
+                    self.kept.extend(chunk);
                     if left == 0 {
                         let event = self.complete(kind)?;
                         self.kept.clear();
@@ -204,23 +222,28 @@ impl H3Reader {
 /// Huffman flag above a 3-bit length prefix. All other patterns refer to the dynamic table.
 fn read_fields(mut section: &[u8]) -> Option<Vec<Field>> {
     let section = &mut section;
-    let required = integer(section, 8)?;
-    let negative = section.first()? & 0x80 != 0;
-    integer(section, 7)?;
-    if required != 0 || negative {
+    let required_insert_count = integer(section, 8)?;
+    let base_is_negative = section.first()? & 0x80 != 0;
+    let _base = integer(section, 7)?;
+    // We offer no dynamic table, so a section can't depend on one.
+    if required_insert_count != 0 || base_is_negative {
         return None;
     }
+
     let mut fields = Vec::new();
     while let Some(&first) = section.first() {
         let field = match first {
+            // `11......`: a field from the static table.
             0xc0.. => {
                 let (name, value) = static_entry(integer(section, 6)?)?;
                 (name.into(), value.into())
             }
+            // `01n1....`: a name from the static table, and a literal value.
             0x50..=0x5f | 0x70..=0x7f => {
                 let (name, _) = static_entry(integer(section, 4)?)?;
                 (name.into(), string(section, 7)?)
             }
+            // `001n....`: a literal name and a literal value.
             0x20..=0x3f => (string(section, 3)?, string(section, 7)?),
             _ => return None,
         };

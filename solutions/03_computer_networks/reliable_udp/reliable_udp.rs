@@ -3,6 +3,10 @@ use std::io;
 use std::net::UdpSocket;
 use std::time::{Duration, Instant};
 
+/// Larger than an ACK, so that a longer datagram isn't truncated into something that looks like
+/// one.
+const RECEIVE_BUFFER_LEN: usize = 64;
+
 /// The sending side. Keeps up to one window of packets in flight and retransmits unacknowledged
 /// ones.
 pub struct Sender {
@@ -36,6 +40,7 @@ impl Sender {
         if self.open.len() >= self.window {
             return false;
         }
+
         let (seq, payload) = (self.next, message.to_vec());
         let packet = Packet { seq, payload };
         self.open.push_back(Open { packet, sent: None });
@@ -45,20 +50,24 @@ impl Sender {
 
     /// Handles an incoming ACK.
     pub fn on_ack(&mut self, ack: Ack) {
-        let sent = self.open.partition_point(|open| open.sent.is_some()) as u16;
+        // Packets are first sent in order, so those in flight are a prefix of `open`.
+        let in_flight = self.open.partition_point(|open| open.sent.is_some()) as u16;
         let oldest = self.next.wrapping_sub(self.open.len() as u16);
+
         // The number of packets that this ACK covers. A stale ACK appears to cover a huge number.
-        let ended = ack.next.wrapping_sub(oldest);
-        if ended <= sent {
-            self.open.drain(..usize::from(ended));
+        let acknowledged = ack.next.wrapping_sub(oldest);
+        if acknowledged <= in_flight {
+            self.open.drain(..usize::from(acknowledged));
         }
     }
 
     /// Returns a packet that is due to be sent, if any.
     pub fn poll(&mut self, now: Instant) -> Option<Packet> {
         let timeout = self.timeout;
+        // Each packet has its own timer, which restarts every time the packet is sent.
         let is_due = |open: &&mut Open| open.sent.is_none_or(|sent| now >= sent + timeout);
         let due = self.open.iter_mut().find(is_due)?;
+
         due.sent = Some(now);
         Some(due.packet.clone())
     }
@@ -73,16 +82,25 @@ impl Sender {
 /// Sends all messages on a connected socket and returns once they are acknowledged.
 pub fn transfer(socket: &UdpSocket, sender: &mut Sender, messages: &[Vec<u8>]) -> io::Result<()> {
     let mut messages = messages.iter().peekable();
-    let mut datagram = [0; 64];
+    let mut datagram = [0; RECEIVE_BUFFER_LEN];
+
     loop {
-        while messages.next_if(|message| sender.offer(message)).is_some() {}
+        // A message that doesn't fit in the window stays in the iterator until there is room.
+        while let Some(message) = messages.peek()
+            && sender.offer(message)
+        {
+            messages.next();
+        }
         while let Some(packet) = sender.poll(Instant::now()) {
             socket.send(&packet.encode())?;
         }
+
+        // Without a wakeup, the window is empty, so every message has been acknowledged.
         let Some(wakeup) = sender.next_wakeup() else {
             return Ok(());
         };
-        // A zero timeout would be rejected.
+
+        // Wait only until the next retransmission is due. A zero timeout would be rejected.
         let wait = wakeup.saturating_duration_since(Instant::now());
         socket.set_read_timeout(Some(wait.max(Duration::from_millis(1))))?;
         match socket.recv(&mut datagram) {
