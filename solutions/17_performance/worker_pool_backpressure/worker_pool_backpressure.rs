@@ -44,11 +44,14 @@ struct Shared {
 }
 
 impl Shared {
+    /// Waits for a task. Returns `None` once the pool is closed and its queue is empty.
     fn next(&self) -> Option<Task> {
         let mut state = self.state.lock().unwrap();
+        // Use a loop, because another worker may take the task first.
         while state.queue.is_empty() && !state.closed {
             state = self.not_empty.wait(state).unwrap();
         }
+
         let task = state.queue.pop_front()?;
         self.not_full.notify_one();
         Some(task)
@@ -87,6 +90,7 @@ impl WorkerPool {
         F: FnOnce() -> T + Send + 'static,
     {
         let mut state = self.shared.state.lock().unwrap();
+        // Backpressure: a full queue slows down the caller instead of using more memory.
         while state.queue.len() >= self.capacity && !state.closed {
             state = self.shared.not_full.wait(state).unwrap();
         }
@@ -101,6 +105,7 @@ impl WorkerPool {
         self.offer(&mut self.shared.state.lock().unwrap(), job)
     }
 
+    /// Queues a job without waiting, or returns it to the caller.
     fn offer<T, F>(&self, state: &mut State, job: F) -> Result<Handle<T>, Refused<F>>
     where
         T: Send + 'static,
@@ -112,8 +117,11 @@ impl WorkerPool {
         if state.queue.len() >= self.capacity {
             return Err(Refused::Full(job));
         }
+
         let (sender, receiver) = mpsc::channel();
         state.queue.push_back(Box::new(move || {
+            // Catch a panic, so that it doesn't kill the worker. `sender` is then dropped without
+            // sending, so the handle gets `JobLost`.
             if let Ok(result) = catch_unwind(AssertUnwindSafe(job)) {
                 _ = sender.send(result);
             }
@@ -125,10 +133,16 @@ impl WorkerPool {
     pub fn shutdown(&self, mode: Mode) {
         let mut state = self.shared.state.lock().unwrap();
         state.closed = true;
-        let dropped = (mode == Mode::Abort).then(|| std::mem::take(&mut state.queue));
+        let aborted_jobs = match mode {
+            Mode::Drain => VecDeque::new(),
+            Mode::Abort => std::mem::take(&mut state.queue),
+        };
         drop(state);
+
         // Dropping a job runs the caller's code, so do it outside the lock.
-        drop(dropped);
+        drop(aborted_jobs);
+
+        // Wake both the idle workers and the blocked submitters, so that they see `closed`.
         self.shared.not_empty.notify_all();
         self.shared.not_full.notify_all();
         for worker in self.threads.lock().unwrap().drain(..) {
