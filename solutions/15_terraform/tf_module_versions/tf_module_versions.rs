@@ -23,10 +23,28 @@ enum Operator {
     SameMinor,
 }
 
+impl Operator {
+    fn holds(&self, version: &Version, bound: &Version) -> bool {
+        let same_major = version.major == bound.major;
+        let same_minor = same_major && version.minor == bound.minor;
+        match self {
+            Operator::Equal => version == bound,
+            Operator::NotEqual => version != bound,
+            Operator::Greater => version > bound,
+            Operator::AtLeast => version >= bound,
+            Operator::Less => version < bound,
+            Operator::AtMost => version <= bound,
+            Operator::SameMajor => version >= bound && same_major,
+            Operator::SameMinor => version >= bound && same_minor,
+        }
+    }
+}
+
 fn parse_condition(text: &str) -> Option<(Operator, Version)> {
     let (symbol, version) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
     let version = version.trim_end();
-    // The dots in a prerelease suffix don't count.
+    // A prerelease suffix can contain dots, so cap the count. `Version::parse` rejects a suffix
+    // after fewer than three numbers.
     let numbers = version.split('.').count().min(VERSION_PARTS);
     let operator = match (symbol.trim(), numbers) {
         ("" | "=", _) => Operator::Equal,
@@ -64,23 +82,13 @@ impl Constraint {
             .conditions
             .iter()
             .any(|(operator, _)| matches!(operator, Operator::Equal));
-        (version.pre.is_empty() || is_pinned)
-            && self
-                .conditions
-                .iter()
-                .all(|(operator, bound)| match operator {
-                    Operator::Equal => version == bound,
-                    Operator::NotEqual => version != bound,
-                    Operator::Greater => version > bound,
-                    Operator::AtLeast => version >= bound,
-                    Operator::Less => version < bound,
-                    Operator::AtMost => version <= bound,
-                    Operator::SameMajor => version >= bound && version.major == bound.major,
-                    Operator::SameMinor => {
-                        version >= bound
-                            && (version.major, version.minor) == (bound.major, bound.minor)
-                    }
-                })
+        if !version.pre.is_empty() && !is_pinned {
+            return false;
+        }
+
+        self.conditions
+            .iter()
+            .all(|(operator, bound)| operator.holds(version, bound))
     }
 }
 
@@ -110,7 +118,8 @@ pub fn select(
     let mut selected = Lock::new();
     for (provider, requirements) in required {
         // A locked version stays, so a new release can't change a run until someone upgrades.
-        let release = match lock.get(&provider).filter(|_| !upgrade) {
+        let locked = if upgrade { None } else { lock.get(&provider) };
+        let release = match locked {
             Some(locked) if combine(&requirements).allows(&locked.version) => locked,
             Some(_) => return Err(SelectError::Locked { provider }),
             None => match newest(&registry[&provider], &requirements) {
@@ -151,7 +160,7 @@ fn minimal_conflict(releases: &[Release], mut requirements: Vec<Requirement>) ->
     requirements.sort();
 
     // Drop any requirement that the conflict doesn't need. Start over each time, because dropping
-    // an exact version can rule out a prerelease and make another one unnecessary.
+    // an exact version can rule out a prerelease, which can make another requirement unnecessary.
     while let Some(smaller) = (0..requirements.len())
         .map(|i| [&requirements[..i], &requirements[i + 1..]].concat())
         .find(|rest| newest(releases, rest).is_none())
