@@ -32,6 +32,7 @@ impl Visit for Finder {
     fn visit_traversal(&mut self, node: &Traversal) {
         match names(node)[..] {
             [first, ..] if BUILT_IN.contains(&first) => {}
+            // A variable of an enclosing `for` isn't a resource.
             [first, ..] if self.bound.iter().any(|name| name == first) => {}
             ["data", kind, name, ..] => {
                 self.found.insert(format!("data.{kind}.{name}"));
@@ -41,17 +42,22 @@ impl Visit for Finder {
             }
             _ => {}
         }
+
+        // Keep going, because an index or a function's arguments can contain more references.
         visit::visit_traversal(self, node);
     }
 
     /// `node.intro` has `collection_expr`, `value_var` and an optional `key_var`; names have `as_str()`.
     /// `node` has `value_expr`, an optional `key_expr`, and an optional `cond` with the field `expr`.
     fn visit_for_expr(&mut self, node: &ForExpr) {
+        // The collection comes first, because the loop's variables aren't in scope there.
         self.visit_expr(&node.intro.collection_expr);
-        let outside = self.bound.len();
+
+        let outer_scope_len = self.bound.len();
         let names = node.intro.key_var.iter().chain([&node.intro.value_var]);
         self.bound
             .extend(names.map(|name| name.as_str().to_string()));
+
         let condition = node.cond.as_ref().map(|cond| &cond.expr);
         for part in node
             .key_expr
@@ -61,7 +67,9 @@ impl Visit for Finder {
         {
             self.visit_expr(part);
         }
-        self.bound.truncate(outside);
+
+        // The variables go out of scope with their `for`.
+        self.bound.truncate(outer_scope_len);
     }
 }
 
@@ -79,13 +87,14 @@ pub fn graph(body: &Body) -> BTreeMap<String, BTreeSet<String>> {
     let locals: BTreeMap<_, _> = body
         .get_blocks("locals")
         .flat_map(|block| block.body.attributes())
-        .map(|line| {
+        .map(|local| {
             (
-                format!("local.{}", line.key.as_str()),
-                references(&line.value),
+                format!("local.{}", local.key.as_str()),
+                references(&local.value),
             )
         })
         .collect();
+
     let mut graph = BTreeMap::new();
     for block in body.blocks() {
         let mut address: Vec<_> = block.labels.iter().map(|label| label.as_str()).collect();
@@ -94,17 +103,23 @@ pub fn graph(body: &Body) -> BTreeMap<String, BTreeSet<String>> {
             "data" => address.insert(0, "data"),
             _ => continue,
         }
+
         let mut finder = Finder::default();
         finder.visit_body(&block.body);
-        let mut needs = BTreeSet::new();
+
+        // Follow local values to the resources behind them. Each name is expanded only once, so a
+        // cycle ends.
+        let mut dependencies = BTreeSet::new();
         let mut pending = Vec::from_iter(&finder.found);
         while let Some(next) = pending.pop() {
-            if needs.insert(next.clone()) {
+            if dependencies.insert(next.clone()) {
                 pending.extend(locals.get(next).into_iter().flatten());
             }
         }
-        needs.retain(|need| !locals.contains_key(need));
-        graph.insert(address.join("."), needs);
+
+        // Local values aren't nodes of the graph.
+        dependencies.retain(|name| !locals.contains_key(name));
+        graph.insert(address.join("."), dependencies);
     }
     graph
 }

@@ -86,6 +86,8 @@ pub fn variables(
 ) -> Result<Values, BTreeMap<String, String>> {
     let given = merge(sources);
     let (mut values, mut errors) = (Values::new(), BTreeMap::new());
+
+    // Collect all errors, so that the user can fix them in one run.
     for variable in declared {
         let name = variable.name.clone();
         match check(variable, given.get(&name)) {
@@ -97,6 +99,9 @@ pub fn variables(
             }
         }
     }
+
+    // A misspelled `-var` is an error. Files and the environment may be shared with other
+    // configurations, so their extra names are ignored.
     for arg in &sources.args {
         if let Arg::Var(name, _) = arg
             && !declared.iter().any(|variable| variable.name == *name)
@@ -104,6 +109,7 @@ pub fn variables(
             errors.insert(name.clone(), "it is not declared".into());
         }
     }
+
     if errors.is_empty() {
         Ok(values)
     } else {
@@ -120,15 +126,18 @@ fn merge(sources: &Sources) -> Values {
         ))
     });
     let mut given: Values = environment.collect();
+
     let mut files: Vec<_> = sources
         .files
         .iter()
         .filter(|(name, _)| name == "terraform.tfvars" || name.ends_with(".auto.tfvars"))
         .collect();
+    // `false` sorts first, so `terraform.tfvars` comes before the other files.
     files.sort_by_key(|(name, _)| (name != "terraform.tfvars", name));
     for (_, values) in files {
         given.extend(values.clone());
     }
+
     for arg in sources.args.iter() {
         match arg {
             Arg::Var(name, text) => {
@@ -144,11 +153,14 @@ fn check(variable: &Variable, given: Option<&Value>) -> Result<Value, String> {
     let raw = given
         .or(variable.default.as_ref())
         .ok_or("it has no value")?;
+
+    // Error messages end up in logs, so they must not contain a sensitive value.
     let shown = if variable.sensitive {
         "a sensitive value".into()
     } else {
         raw.to_string()
     };
+
     let value = convert(raw, variable.kind)
         .ok_or_else(|| format!("expected a {:?}, got {shown}", variable.kind))?;
     if let Some(condition) = &variable.validation {
@@ -169,27 +181,32 @@ pub fn locals(
         .map(|(name, expr)| (name, mentions(expr)))
         .collect();
     let (mut known, mut faults) = (Values::new(), BTreeMap::new());
+
+    // Evaluate in dependency order (a topological sort). An undeclared name doesn't block a value,
+    // because `evaluate` will reject it.
     while let Some((&name, _)) = waiting.iter().find(|(_, needs)| {
-        needs
-            .iter()
-            .all(|need| known.contains_key(need) || !declared.contains_key(need))
+        let is_resolved = |need| known.contains_key(need) || !declared.contains_key(need);
+        needs.iter().all(is_resolved)
     }) {
         waiting.remove(name);
-        let names = [
+        let scope = [
             ("var", Value::Map(vars.clone())),
             ("local", Value::Map(known.clone())),
         ];
-        if let Ok(value) = evaluate(&declared[name], &names) {
+        if let Ok(value) = evaluate(&declared[name], &scope) {
             known.insert(name.clone(), value);
         } else {
             faults.insert(name.clone(), Fault::Invalid);
         }
     }
+
+    // A value that is still waiting is on a cycle or depends on a faulty value.
     for &name in waiting.keys() {
         if reaches_itself(name, &waiting) {
             faults.insert(name.clone(), Fault::Cycle);
         }
     }
+
     if faults.is_empty() {
         Ok(known)
     } else {
@@ -200,13 +217,11 @@ pub fn locals(
 fn reaches_itself(name: &String, needs: &BTreeMap<&String, BTreeSet<String>>) -> bool {
     let (mut seen, mut pending) = (BTreeSet::new(), vec![name]);
     while let Some(next) = pending.pop() {
-        pending.extend(
-            needs
-                .get(next)
-                .into_iter()
-                .flatten()
-                .filter(|need| seen.insert(*need)),
-        );
+        for need in needs.get(next).into_iter().flatten() {
+            if seen.insert(need) {
+                pending.push(need);
+            }
+        }
     }
     seen.contains(name)
 }

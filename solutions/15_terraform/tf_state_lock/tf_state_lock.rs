@@ -81,15 +81,19 @@ pub enum WriteError {
 }
 
 pub fn lock(store: &mut dyn Store, me: &LockInfo) -> Result<(), LockInfo> {
+    // After a timeout or a lost race, read again to find out who holds the lock.
     loop {
         if let Some(object) = read(store, LOCK) {
             let holder = LockInfo::decode(&object.body);
+            // Our own ID means that an earlier `put` succeeded, although its response was lost.
             return if holder.id == me.id {
                 Ok(())
             } else {
                 Err(holder)
             };
         }
+
+        // The condition makes this atomic, so only one of two racing runs gets the lock.
         if store.put(LOCK, &me.encode(), Condition::Absent).is_ok() {
             return Ok(());
         }
@@ -98,6 +102,7 @@ pub fn lock(store: &mut dyn Store, me: &LockInfo) -> Result<(), LockInfo> {
 
 pub fn unlock(store: &mut dyn Store, id: &str) {
     while let Some(object) = own_lock(store, id) {
+        // The ETag prevents deleting a lock that someone else has taken since our read.
         if store.delete(LOCK, Condition::Matches(object.etag)).is_ok() {
             return;
         }
@@ -105,12 +110,15 @@ pub fn unlock(store: &mut dyn Store, id: &str) {
 }
 
 pub fn write(store: &mut dyn Store, id: &str, new: &State) -> Result<(), WriteError> {
+    // If the write times out or the state changes under us, repeat all of the checks.
     loop {
         own_lock(store, id).ok_or(WriteError::NotLocked)?;
+
         let (serial, condition) = match read(store, STATE) {
             None => (0, Condition::Absent),
             Some(object) => {
                 let old = State::decode(&object.body);
+                // An earlier attempt may have succeeded, although its response was lost.
                 if old == *new {
                     return Ok(());
                 }
@@ -123,6 +131,7 @@ pub fn write(store: &mut dyn Store, id: &str, new: &State) -> Result<(), WriteEr
         if serial.checked_add(1) != Some(new.serial) {
             return Err(WriteError::Stale);
         }
+
         // We may have lost the lock by now. The conditional write is what protects the state.
         if store.put(STATE, &new.encode(), condition).is_ok() {
             return Ok(());
@@ -130,10 +139,12 @@ pub fn write(store: &mut dyn Store, id: &str, new: &State) -> Result<(), WriteEr
     }
 }
 
+/// Returns the lock if it is held under this ID.
 fn own_lock(store: &mut dyn Store, id: &str) -> Option<Object> {
     read(store, LOCK).filter(|object| LockInfo::decode(&object.body).id == id)
 }
 
+/// Retries until the store responds, because a timeout doesn't mean that the object is missing.
 fn read(store: &mut dyn Store, key: &str) -> Option<Object> {
     loop {
         if let Ok(object) = store.get(key) {
