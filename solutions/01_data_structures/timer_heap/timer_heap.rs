@@ -102,14 +102,19 @@ impl<P: Ord> TimerHeap<P> {
         let position = self.len();
 
         // Reuse a ticket if possible. It keeps its generation, so its old handles stay stale.
-        let ticket = self.free.pop().unwrap_or(self.tickets.len());
-        if ticket == self.tickets.len() {
-            self.tickets.push(Ticket {
-                generation: 0,
-                position,
-            });
-        }
-        self.tickets[ticket].position = position;
+        let ticket = match self.free.pop() {
+            Some(ticket) => {
+                self.tickets[ticket].position = position;
+                ticket
+            }
+            None => {
+                self.tickets.push(Ticket {
+                    generation: 0,
+                    position,
+                });
+                self.tickets.len() - 1
+            }
+        };
 
         self.heap.push(Timer { due, ticket });
         Handle {

@@ -11,16 +11,17 @@ pub struct TooLarge;
 
 /// Appends a number as a varint, using as few bytes as possible.
 pub fn write_varint(value: u64, out: &mut Vec<u8>) -> Result<(), TooLarge> {
-    // The four ranges hold 6, 14, 30 and 62 bits. Each added constant sets the two highest bits to
-    // the length prefix: 01, 10 or 11.
-    match value {
-        0..0x40 => out.push(value as u8),
-        0x40..0x4000 => out.extend((0x4000 + value as u16).to_be_bytes()),
-        0x4000..0x4000_0000 => out.extend((0x8000_0000 + value as u32).to_be_bytes()),
-        0x4000_0000..0x4000_0000_0000_0000 => {
-            out.extend((0xc000_0000_0000_0000 + value).to_be_bytes());
-        }
-        _ => return Err(TooLarge),
+    // The two highest bits hold the length prefix, which leaves 6, 14, 30 or 62 bits for the value.
+    if value < (1 << 6) {
+        out.push(value as u8);
+    } else if value < (1 << 14) {
+        out.extend(((0b01_u16 << 14) | value as u16).to_be_bytes());
+    } else if value < (1 << 30) {
+        out.extend(((0b10_u32 << 30) | value as u32).to_be_bytes());
+    } else if value < (1 << 62) {
+        out.extend(((0b11_u64 << 62) | value).to_be_bytes());
+    } else {
+        return Err(TooLarge);
     }
     Ok(())
 }

@@ -38,8 +38,8 @@ impl Bitcask {
         let mut bytes = Vec::new();
         let mut places = Vec::new();
         let mut tombstones = BTreeMap::new();
-        for segment in &self.segments[range.clone()] {
-            let old = segment.file.read()?;
+        for source in &self.segments[range.clone()] {
+            let old = source.file.read()?;
             let mut end = 0;
             while let Some(record) = decode(&old[end..]) {
                 let start = end;
@@ -51,11 +51,12 @@ impl Bitcask {
 
                 // A record is live only if the index points to it. The segment alone isn't enough,
                 // because it may hold several values for one key.
-                let at = (end - value.len()) as u64;
+                let old_at = (end - value.len()) as u64;
                 let place = self.index.get(record.key);
-                if place.is_some_and(|place| (place.segment, place.at) == (segment.number, at)) {
+                if place.is_some_and(|place| (place.segment, place.at) == (source.number, old_at)) {
                     bytes.extend(&old[start..end]);
-                    let (at, len) = ((bytes.len() - value.len()) as u64, value.len());
+                    let at = (bytes.len() - value.len()) as u64;
+                    let len = value.len();
                     let segment = number;
                     places.push((record.key.to_vec(), Place { segment, at, len }));
                 }
@@ -84,8 +85,9 @@ impl Bitcask {
         file.sync()?;
         self.disk.sync_dir()?;
 
-        // It takes the place of the old segments, so that newer ones still override it. Update the
-        // index before the next call that can fail, so that `get` keeps working after an error.
+        // The merged segment takes the old ones' position, so that newer segments still override
+        // it. Update the index before the next call that can fail, so that `get` keeps working
+        // after an error.
         let merged = Segment { number, file };
         let old: Vec<Segment> = self.segments.splice(range, [merged]).collect();
         self.index.extend(places);

@@ -107,7 +107,8 @@ impl Swim {
     }
 
     pub fn piggyback(&mut self) -> Vec<Update> {
-        // Gossip reaches n nodes in O(log n) rounds. This rounds the logarithm up.
+        // Gossip reaches n nodes in O(log n) periods, so an update needs only that many sends.
+        // `next_power_of_two` makes the logarithm round up.
         let limit = RETRANSMIT_MULTIPLIER * (self.members.len() + 1).next_power_of_two().ilog2();
 
         // The updates that were sent least often are the most likely to be new to the receiver.
@@ -164,7 +165,7 @@ impl Swim {
             return Vec::new();
         };
 
-        // Probe indirectly, because only our own link to the target may have failed.
+        // Probe indirectly, because the fault may be in our link to the target, not in the target.
         let helpers = self
             .shuffled_peers(|member| member.status == Status::Alive && member.node != probe.target);
         helpers

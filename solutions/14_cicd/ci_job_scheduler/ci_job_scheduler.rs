@@ -100,8 +100,9 @@ impl Run {
             self.statuses[job] = Status::Succeeded;
         } else {
             self.statuses[job] = Status::Failed;
-            let group = self.jobs[job].fail_fast.clone();
-            self.cancel_jobs(|other| group.is_some() && other.fail_fast == group);
+            if let Some(group) = self.jobs[job].fail_fast.clone() {
+                self.cancel_jobs(|other| other.fail_fast.as_ref() == Some(&group));
+            }
         }
         self.skip_jobs();
     }
@@ -135,7 +136,8 @@ impl Run {
             return None;
         }
 
-        // A skipped ancestor hasn't succeeded, so a failure stops everything downstream of it.
+        // Indirect ancestors count too, so a `Failure` job sees a failure even if the jobs in
+        // between were skipped.
         Some(match self.jobs[job].when {
             When::Success => ancestors.all(|status| status == Status::Succeeded),
             When::Failure => ancestors.any(|status| status == Status::Failed),

@@ -4,11 +4,12 @@ const DEFAULT_WAREHOUSE: &str = "main";
 
 /// Quantities by SKU.
 type Items = BTreeMap<String, u64>;
+/// A warehouse and a SKU.
+type StockKey = (String, String);
 /// Quantities by warehouse and SKU.
-type Units = BTreeMap<(String, String), u64>;
+type Units = BTreeMap<StockKey, u64>;
 
-/// Returns the key for a SKU's units in one warehouse.
-fn place(warehouse: &str, sku: &str) -> (String, String) {
+fn stock_key(warehouse: &str, sku: &str) -> StockKey {
     (warehouse.to_string(), sku.to_string())
 }
 
@@ -69,19 +70,19 @@ impl Inventory {
             return false;
         }
 
-        for (place, quantity) in self.orders.remove(i).units {
-            *self.on_hand.entry(place).or_default() -= quantity;
+        for (key, quantity) in self.orders.remove(i).units {
+            *self.on_hand.entry(key).or_default() -= quantity;
         }
         true
     }
 
     pub fn add_stock_at(&mut self, warehouse: &str, sku: &str, quantity: u64) {
-        *self.on_hand.entry(place(warehouse, sku)).or_default() += quantity;
+        *self.on_hand.entry(stock_key(warehouse, sku)).or_default() += quantity;
     }
 
     pub fn available_at(&self, warehouse: &str, sku: &str) -> u64 {
-        let place = place(warehouse, sku);
-        self.on_hand.get(&place).unwrap_or(&0) - self.reserved(&place)
+        let key = stock_key(warehouse, sku);
+        self.on_hand.get(&key).unwrap_or(&0) - self.reserved(&key)
     }
 
     pub fn allocation(&self, order: &str) -> Vec<(String, String, u64)> {
@@ -126,19 +127,19 @@ impl Inventory {
     }
 
     pub fn recount(&mut self, warehouse: &str, sku: &str, count: u64) -> Vec<String> {
-        let place = place(warehouse, sku);
-        self.on_hand.insert(place.clone(), count);
+        let key = stock_key(warehouse, sku);
+        self.on_hand.insert(key.clone(), count);
 
         let mut affected: Vec<usize> = (0..self.orders.len())
-            .filter(|&i| self.orders[i].units.contains_key(&place))
+            .filter(|&i| self.orders[i].units.contains_key(&key))
             .collect();
         // Orders are displaced from the end of this list. Holds sort after confirmed orders, and
-        // the sort is stable, so the newest hold goes first.
+        // the sort is stable, so the newest hold is displaced first.
         affected.sort_by_key(|&i| self.orders[i].deadline.is_some());
 
         // A displaced order stays in `orders` without units, so it keeps its age and its deadline.
         let mut displaced = Vec::new();
-        while self.reserved(&place) > count
+        while self.reserved(&key) > count
             && let Some(i) = affected.pop()
         {
             self.orders[i].units.clear();
@@ -169,9 +170,9 @@ impl Inventory {
         names.into_iter().collect()
     }
 
-    fn reserved(&self, place: &(String, String)) -> u64 {
+    fn reserved(&self, key: &StockKey) -> u64 {
         let orders = self.orders.iter();
-        orders.filter_map(|order| order.units.get(place)).sum()
+        orders.filter_map(|order| order.units.get(key)).sum()
     }
 
     /// Reserves all of an order's items, or nothing.
@@ -217,7 +218,7 @@ impl Inventory {
             for warehouse in warehouses {
                 let taken = missing.min(self.available_at(warehouse, sku));
                 if taken > 0 {
-                    units.insert(place(warehouse, sku), taken);
+                    units.insert(stock_key(warehouse, sku), taken);
                     missing -= taken;
                 }
             }
