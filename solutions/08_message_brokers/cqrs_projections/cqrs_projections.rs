@@ -55,23 +55,27 @@ fn bookmark(db: &Connection, table: &str) -> Result<i64> {
 
 /// Advances a table within the caller's transaction and returns its new checkpoint.
 fn advance(db: &Connection, log: Log, view: View, table: &str, limit: usize) -> Result<i64> {
-    let mut at = bookmark(db, table)?;
-    let add =
+    let mut position = bookmark(db, table)?;
+    let upsert =
         format!("INSERT INTO {table} VALUES (?1, ?2) ON CONFLICT DO UPDATE SET cents = cents + ?2");
-    for event in log(at, limit) {
-        if event.position > at {
-            db.execute(&add, (view.key(&event), event.cents))?;
-            at = event.position;
+
+    for event in log(position, limit) {
+        // Skip duplicates, because adding an amount twice would corrupt the sum.
+        if event.position > position {
+            db.execute(&upsert, (view.key(&event), event.cents))?;
+            position = event.position;
         }
     }
+
     db.execute(
         "UPDATE bookmarks SET position = ? WHERE name = ?",
-        (at, table),
+        (position, table),
     )?;
-    Ok(at)
+    Ok(position)
 }
 
 pub fn run_once(db: &mut Connection, log: Log, view: View, limit: usize) -> Result<()> {
+    // The sums and the checkpoint commit together, so a crash neither repeats nor skips an event.
     let tx = db.transaction()?;
     advance(&tx, log, view, view.table(), limit)?;
     tx.commit()
@@ -82,12 +86,14 @@ pub fn query(db: &Connection, view: View, key: &str, at_least: i64) -> Result<Op
     if bookmark(db, view.table())? < at_least {
         return Ok(None);
     }
+
     let sql = format!("SELECT cents FROM {} WHERE key = ?", view.table());
     let cents = db.query_row(&sql, [key], |row| row.get(0)).optional()?;
     Ok(Some(cents.unwrap_or(0)))
 }
 
 pub fn begin_rebuild(db: &mut Connection, view: View) -> Result<()> {
+    // Rebuild in a separate table, so that the live view keeps serving queries.
     let shadow = view.shadow();
     let tx = db.transaction()?;
     tx.execute_batch(&format!(
@@ -102,7 +108,11 @@ pub fn begin_rebuild(db: &mut Connection, view: View) -> Result<()> {
 pub fn rebuild_step(db: &mut Connection, log: Log, view: View, limit: usize) -> Result<bool> {
     let (table, shadow) = (view.table(), view.shadow());
     let tx = db.transaction()?;
-    let caught_up = advance(&tx, log, view, &shadow, limit)? >= bookmark(&tx, table)?;
+    let shadow_position = advance(&tx, log, view, &shadow, limit)?;
+
+    // Swapping any earlier would move the view backward. The checkpoint moves with the rows, in one
+    // transaction, so readers see either the old view or the new one.
+    let caught_up = shadow_position >= bookmark(&tx, table)?;
     if caught_up {
         tx.execute_batch(&format!(
             "DROP TABLE {table};
@@ -110,6 +120,7 @@ pub fn rebuild_step(db: &mut Connection, log: Log, view: View, limit: usize) -> 
              UPDATE OR REPLACE bookmarks SET name = '{table}' WHERE name = '{shadow}';"
         ))?;
     }
+
     tx.commit()?;
     Ok(caught_up)
 }

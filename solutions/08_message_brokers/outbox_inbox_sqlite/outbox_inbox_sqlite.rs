@@ -21,6 +21,7 @@ pub struct Message {
 }
 
 pub fn place_order(db: &mut Connection, order: i64, item: &str, pieces: i64) -> Result<()> {
+    // The order and its message commit together, so a crash can't leave one without the other.
     let tx = db.transaction()?;
     tx.execute("INSERT INTO orders VALUES (?, ?, ?)", (order, item, pieces))?;
     tx.execute(
@@ -32,6 +33,7 @@ pub fn place_order(db: &mut Connection, order: i64, item: &str, pieces: i64) -> 
 
 pub fn cancel_order(db: &mut Connection, order: i64) -> Result<()> {
     let tx = db.transaction()?;
+    // Copy the order before deleting it. An unknown order produces no row.
     tx.execute(
         "INSERT INTO outbox (order_id, item, pieces)
          SELECT id, item, -pieces FROM orders WHERE id = ?",
@@ -41,15 +43,19 @@ pub fn cancel_order(db: &mut Connection, order: i64) -> Result<()> {
     tx.commit()
 }
 
+/// Leases the oldest available rows to this relay.
 fn claim(db: &mut Connection, now: i64, limit: u32) -> Result<Vec<Message>> {
-    const FREE: &str = "
+    // Only an order's oldest row qualifies, so a cancellation can't overtake the order itself.
+    const AVAILABLE: &str = "
         SELECT id, order_id, item, pieces FROM outbox AS this
         WHERE leased_until <= ?
           AND id = (SELECT min(id) FROM outbox WHERE order_id = this.order_id)
         ORDER BY id LIMIT ?";
+
+    // Take the write lock before selecting, so that two relays can't claim the same rows.
     let tx = db.transaction_with_behavior(rusqlite::TransactionBehavior::Immediate)?;
     let messages: Vec<Message> = tx
-        .prepare(FREE)?
+        .prepare(AVAILABLE)?
         .query_map((now, limit), |row| {
             let (id, order, item, pieces) = row.try_into()?;
             Ok(Message {
@@ -60,6 +66,9 @@ fn claim(db: &mut Connection, now: i64, limit: u32) -> Result<Vec<Message>> {
             })
         })?
         .collect::<Result<_>>()?;
+
+    // The lease outlasts the transaction, so the database isn't locked while we publish. If this
+    // relay crashes, the lease expires and another one takes over.
     for message in &messages {
         tx.execute(
             "UPDATE outbox SET leased_until = ? WHERE id = ?",
@@ -79,6 +88,8 @@ pub fn relay_once(
 ) -> Result<usize> {
     let mut confirmed = 0;
     for message in claim(db, now, limit)? {
+        // Delete only after the broker's acknowledgment. A crash in between causes a duplicate,
+        // which the inbox recognizes by its ID (at-least-once delivery).
         if publish(&message) {
             db.execute("DELETE FROM outbox WHERE id = ?", [message.id])?;
             confirmed += 1;
