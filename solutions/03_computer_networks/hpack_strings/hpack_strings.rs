@@ -12,6 +12,10 @@ const GROUP_BITS: u32 = 7;
 const MAX_CONTINUATION_BYTES: u32 = 5;
 /// The flag that marks a string as Huffman-coded.
 const HUFFMAN: u8 = 0x80;
+/// A string that isn't Huffman-coded has no flag.
+const RAW: u8 = 0;
+/// The width of the prefix of a string's length.
+const LENGTH_PREFIX_BITS: u32 = 7;
 
 /// Appends an integer with a `bits`-bit prefix (1 to 8) and `flags` in the higher bits.
 pub fn write_integer(value: u32, bits: u32, flags: u8, out: &mut Vec<u8>) {
@@ -110,23 +114,24 @@ static SYMBOLS: LazyLock<HashMap<(u32, u32), u8>> = LazyLock::new(|| {
 pub fn write_string(string: &[u8], out: &mut Vec<u8>) {
     let coded = huffman_encode(string);
     if coded.len() < string.len() {
-        write_integer(coded.len() as u32, 7, HUFFMAN, out);
+        write_integer(coded.len() as u32, LENGTH_PREFIX_BITS, HUFFMAN, out);
         out.extend(coded);
     } else {
-        write_integer(string.len() as u32, 7, 0, out);
+        write_integer(string.len() as u32, LENGTH_PREFIX_BITS, RAW, out);
         out.extend(string);
     }
 }
 
 /// Reads a string.
 pub fn read_string(octets: &mut &[u8]) -> Result<Vec<u8>, Malformed> {
-    let coded = *octets.first().ok_or(Malformed)? & HUFFMAN != 0;
+    let first = *octets.first().ok_or(Malformed)?;
+    let is_huffman = first & HUFFMAN != 0;
     let mut rest = *octets;
-    let length = read_integer(&mut rest, 7)? as usize;
+    let length = read_integer(&mut rest, LENGTH_PREFIX_BITS)? as usize;
     let (string, rest) = rest.split_at_checked(length).ok_or(Malformed)?;
     *octets = rest;
 
-    if coded {
+    if is_huffman {
         huffman_decode(string)
     } else {
         Ok(string.to_vec())

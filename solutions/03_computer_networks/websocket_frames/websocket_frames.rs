@@ -43,6 +43,10 @@ const LEN_BITS: u8 = 0x7f;
 const LEN_16: u8 = 126;
 const LEN_64: u8 = 127;
 
+// The shortest payloads that need a 16-bit and a 64-bit length.
+const MIN_LEN_16: usize = 126;
+const MIN_LEN_64: usize = 1 << 16;
+
 const MAX_CONTROL_PAYLOAD: u8 = 125;
 
 /// Serializes a frame, masking the payload if `mask` is provided.
@@ -52,8 +56,8 @@ pub fn encode(frame: &Frame, mask: Option<[u8; 4]>) -> Vec<u8> {
     let mut bytes = vec![fin_bit | frame.opcode];
 
     match frame.payload.len() {
-        len @ ..126 => bytes.push(mask_bit | len as u8),
-        len @ ..0x1_0000 => {
+        len @ ..MIN_LEN_16 => bytes.push(mask_bit | len as u8),
+        len @ ..MIN_LEN_64 => {
             bytes.push(mask_bit | LEN_16);
             bytes.extend((len as u16).to_be_bytes());
         }
@@ -70,6 +74,10 @@ pub fn encode(frame: &Frame, mask: Option<[u8; 4]>) -> Vec<u8> {
         bytes.extend(&frame.payload);
     }
     bytes
+}
+
+fn is_control(opcode: u8) -> bool {
+    matches!(opcode, CLOSE | PING | PONG)
 }
 
 /// Masks or unmasks a payload.
@@ -111,7 +119,7 @@ fn parse_header(bytes: &[u8]) -> Result<Option<Header>, CloseCode> {
     let reserved = first & RESERVED_BITS != 0;
     let masked = second & MASK_BIT != 0;
     let known = matches!(opcode, CONTINUATION | TEXT | BINARY | CLOSE | PING | PONG);
-    let invalid_control = opcode >= CLOSE && (!fin || len_field > MAX_CONTROL_PAYLOAD);
+    let invalid_control = is_control(opcode) && (!fin || len_field > MAX_CONTROL_PAYLOAD);
     if reserved || !masked || !known || invalid_control {
         return Err(PROTOCOL_ERROR);
     }
@@ -130,8 +138,8 @@ fn parse_header(bytes: &[u8]) -> Result<Option<Header>, CloseCode> {
 
     // Only the shortest encoding is valid, and the top bit of a 64-bit length must be 0.
     let (len, min_len) = match len_field {
-        LEN_16 => (extended, 126),
-        LEN_64 => (extended, 0x1_0000),
+        LEN_16 => (extended, MIN_LEN_16 as u64),
+        LEN_64 => (extended, MIN_LEN_64 as u64),
         _ => (u64::from(len_field), 0),
     };
     if len < min_len || len > i64::MAX as u64 {
@@ -199,7 +207,7 @@ impl MessageReader {
 
         // Check the announced length before the payload arrives, or a client could make us buffer
         // any amount. The limit applies to the whole message, and control frames aren't part of it.
-        if header.opcode < CLOSE {
+        if !is_control(header.opcode) {
             let buffered = self.message.as_ref().map_or(0, |(_, data)| data.len());
             if header.len > (self.max - buffered) as u64 {
                 return Err(TOO_BIG);

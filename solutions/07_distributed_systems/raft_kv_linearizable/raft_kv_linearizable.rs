@@ -67,7 +67,7 @@ impl Snapshot {
 /// A read that is waiting for the ReadIndex protocol (section 6.4 of the Raft dissertation).
 struct Read {
     request: Request,
-    index: usize,
+    read_index: usize,
     confirmed: BTreeSet<NodeId>,
 }
 
@@ -78,8 +78,10 @@ pub struct Server {
     writes: BTreeMap<usize, Vec<Request>>,
     /// Keyed by term and probe.
     reads: BTreeMap<(u64, u64), Read>,
-    probes: u64,
-    due: Vec<(Request, Answer)>,
+    /// The number of the most recent probe.
+    last_probe: u64,
+    /// The responses that the next call to `answers` returns.
+    ready: Vec<(Request, Answer)>,
 }
 
 impl Server {
@@ -89,26 +91,32 @@ impl Server {
         request: Request,
         raft: &mut Raft<Option<Request>>,
     ) -> Option<u64> {
-        // Until a new leader commits an entry of its own term, its commit index may be too low.
-        let commit_is_current = raft.term_at(raft.commit) == Some(raft.term);
+        if !raft.leads {
+            self.ready.push((request, Answer::Retry));
+            return None;
+        }
 
-        if raft.leads && request.op != Op::Get {
+        if request.op != Op::Get {
             raft.propose(Some(request.clone()));
             self.writes.entry(raft.log.len()).or_default().push(request);
-            None
-        } else if raft.leads && commit_is_current {
-            self.probes += 1;
-            let read = Read {
-                request,
-                index: raft.commit,
-                confirmed: BTreeSet::new(),
-            };
-            self.reads.insert((raft.term, self.probes), read);
-            Some(self.probes)
-        } else {
-            self.due.push((request, Answer::Retry));
-            None
+            return None;
         }
+
+        // Until a new leader commits an entry of its own term, its commit index may be too low.
+        let commit_is_current = raft.term_at(raft.commit) == Some(raft.term);
+        if !commit_is_current {
+            self.ready.push((request, Answer::Retry));
+            return None;
+        }
+
+        self.last_probe += 1;
+        let read = Read {
+            request,
+            read_index: raft.commit,
+            confirmed: BTreeSet::new(),
+        };
+        self.reads.insert((raft.term, self.last_probe), read);
+        Some(self.last_probe)
     }
 
     pub fn on_apply(&mut self, index: usize, entry: Option<Request>) {
@@ -121,7 +129,7 @@ impl Server {
                 Some(answer) if entry.as_ref() == Some(&request) => answer.clone(),
                 _ => Answer::Retry,
             };
-            self.due.push((request, answer));
+            self.ready.push((request, answer));
         }
     }
 
@@ -139,18 +147,18 @@ impl Server {
             let is_confirmed = read.confirmed.len() + 1 > raft.nodes / 2;
             let answer = if term != raft.term {
                 Answer::Retry
-            } else if is_confirmed && self.state.applied >= read.index {
+            } else if is_confirmed && self.state.applied >= read.read_index {
                 let value = self.state.values.get(&read.request.key);
                 Answer::Value(value.cloned().unwrap_or_default())
             } else {
                 // Keep the read until it is ready.
                 return true;
             };
-            self.due.push((read.request.clone(), answer));
+            self.ready.push((read.request.clone(), answer));
             false
         });
 
-        std::mem::take(&mut self.due)
+        std::mem::take(&mut self.ready)
     }
 
     pub fn snapshot(&self) -> Snapshot {
