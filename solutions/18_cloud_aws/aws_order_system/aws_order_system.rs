@@ -30,14 +30,18 @@ pub fn wire(aws: &Aws, bank: Box<Bank>) -> Result<(), Error> {
 }
 
 fn connect(aws: &Aws, state: &str, function: &str) -> Result<(), Error> {
+    // The dead-letter queue keeps a poison message from being retried forever.
     let redrive = json!({"deadLetterTargetArn": arn("sqs", "dead"), "maxReceiveCount": 5});
     let queue = json!({"QueueName": state, "Attributes": {"RedrivePolicy": redrive.to_string()}});
     aws.sqs("CreateQueue", queue)?;
+
     let subscription = json!({
         "TopicArn": TOPIC, "Protocol": "sqs", "Endpoint": arn("sqs", state),
         "Attributes": {"RawMessageDelivery": "true", "FilterPolicy": json!({"state": [state]}).to_string()},
     });
     aws.sns("Subscribe", subscription)?;
+
+    // Without this response type, Lambda ignores the reported failures and deletes the whole batch.
     let mapping = json!({
         "EventSourceArn": arn("sqs", state), "FunctionName": function,
         "FunctionResponseTypes": ["ReportBatchItemFailures"],
@@ -50,10 +54,13 @@ fn place_order(aws: &Aws, event: &Value) -> Result<Value, Error> {
     let Some(order) = Order::from_request(event) else {
         return Ok(json!({"statusCode": 400}));
     };
+
+    // The condition keeps a retry from resetting an order that has moved on. The table's stream
+    // announces the order, so no second write can get lost.
     let put = json!({
         "TableName": "orders", "Item": order.item(), "ConditionExpression": "attribute_not_exists(id)",
     });
-    once(aws.dynamodb("PutItem", put))?;
+    ok_if_already_done(aws.dynamodb("PutItem", put))?;
     Ok(json!({"statusCode": 202}))
 }
 
@@ -61,6 +68,7 @@ fn place_order(aws: &Aws, event: &Value) -> Result<Value, Error> {
 fn announce(aws: &Aws, event: &Value) -> Result<Value, Error> {
     for record in records(event) {
         let image = &record["dynamodb"]["NewImage"];
+        // The record of a deletion has no new image.
         if image.is_null() {
             continue;
         }
@@ -80,6 +88,8 @@ pub fn each_order(event: &Value, step: &dyn Fn(&Order) -> Result<(), Error>) -> 
         let item = serde_json::from_str(record["body"].as_str()?).ok()?;
         step(&Order::from_item(&item)?).ok()
     };
+
+    // Report only the records that failed, so that one poison order doesn't hold up its batch.
     let failed = records(event).iter().filter(|record| run(record).is_none());
     let failed: Value = failed
         .map(|record| json!({"itemIdentifier": record["messageId"]}))
@@ -88,21 +98,26 @@ pub fn each_order(event: &Value, step: &dyn Fn(&Order) -> Result<(), Error>) -> 
 }
 
 fn reserve_stock(aws: &Aws, order: &Order) -> Result<(), Error> {
-    let mut take = change_stock(order, '-');
-    take["ConditionExpression"] = "available >= :n".into();
-    match together(aws, transition(order, "placed", "reserved"), take) {
+    let mut take_stock = change_stock(order, '-');
+    take_stock["ConditionExpression"] = "available >= :n".into();
+
+    // The reasons are in the order of the actions. Only this pair means "sold out", and a conflict
+    // or throttling has to be retried.
+    match transact(aws, transition(order, "placed", "reserved"), take_stock) {
         Err(error) if error.reasons == ["None", "ConditionalCheckFailed"] => {
-            once(aws.dynamodb("UpdateItem", transition(order, "placed", "cancelled")))
+            ok_if_already_done(aws.dynamodb("UpdateItem", transition(order, "placed", "cancelled")))
         }
         other => other,
     }
 }
 
 fn charge(aws: &Aws, bank: &Bank, order: &Order) -> Result<(), Error> {
+    // The order's ID is the idempotency key, so a redelivery doesn't charge twice. An error leaves
+    // the outcome unknown, so it is retried rather than treated as a decline.
     if bank(aws, &order.id, order)? {
-        once(aws.dynamodb("UpdateItem", transition(order, "reserved", "paid")))
+        ok_if_already_done(aws.dynamodb("UpdateItem", transition(order, "reserved", "paid")))
     } else {
-        together(
+        transact(
             aws,
             transition(order, "reserved", "cancelled"),
             change_stock(order, '+'),
@@ -111,9 +126,10 @@ fn charge(aws: &Aws, bank: &Bank, order: &Order) -> Result<(), Error> {
 }
 
 fn fulfil(aws: &Aws, order: &Order) -> Result<(), Error> {
+    // Store the receipt first. Repeating that is harmless, and a shipped order must have one.
     let receipt = json!({"Bucket": "receipts", "Key": order.id, "Body": order.receipt()});
     aws.s3("PutObject", receipt)?;
-    once(aws.dynamodb("UpdateItem", transition(order, "paid", "shipped")))
+    ok_if_already_done(aws.dynamodb("UpdateItem", transition(order, "paid", "shipped")))
 }
 
 /// An order never returns to an earlier state, so this update can succeed only once.
@@ -134,13 +150,14 @@ fn change_stock(order: &Order, sign: char) -> Value {
     })
 }
 
-fn together(aws: &Aws, transition: Value, stock: Value) -> Result<(), Error> {
+/// Changes the order and the stock atomically, so that a crash can't separate them.
+fn transact(aws: &Aws, transition: Value, stock: Value) -> Result<(), Error> {
     let both = json!({"TransactItems": [{"Update": transition}, {"Update": stock}]});
-    once(aws.dynamodb("TransactWriteItems", both))
+    ok_if_already_done(aws.dynamodb("TransactWriteItems", both))
 }
 
 /// A failed condition on the order means that an earlier attempt already did the work.
-fn once(result: Result<Value, Error>) -> Result<(), Error> {
+fn ok_if_already_done(result: Result<Value, Error>) -> Result<(), Error> {
     let Err(error) = result else { return Ok(()) };
     match error.reasons.first().unwrap_or(&error.code).as_str() {
         "ConditionalCheckFailed" | "ConditionalCheckFailedException" => Ok(()),

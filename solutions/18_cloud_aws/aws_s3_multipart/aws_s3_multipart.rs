@@ -4,6 +4,8 @@ use model::{Condition, Connection, ETag, S3Error, UploadId, hex, md5};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
+const MAX_PARTS: u32 = 10_000;
+
 struct Upload {
     key: String,
     parts: BTreeMap<u32, Vec<u8>>,
@@ -13,6 +15,7 @@ fn etag(body: &[u8]) -> ETag {
     hex(&md5(body))
 }
 
+/// A hash of the parts' digests, so it differs from the ETag that a `put` of the same bytes gets.
 fn multipart_etag(parts: &[&[u8]]) -> ETag {
     let digests: Vec<u8> = parts.iter().flat_map(|part| md5(part)).collect();
     format!("{}-{}", etag(&digests), parts.len())
@@ -36,7 +39,7 @@ impl Bucket {
     }
 
     pub fn put(&mut self, key: &str, body: &[u8], condition: Condition) -> Result<ETag, S3Error> {
-        self.check(key, &condition)?;
+        self.check_condition(key, &condition)?;
         self.objects.insert(key.into(), (body.to_vec(), etag(body)));
         Ok(etag(body))
     }
@@ -70,9 +73,10 @@ impl Bucket {
 
     pub fn upload_part(&mut self, id: UploadId, number: u32, body: &[u8]) -> Result<ETag, S3Error> {
         let upload = self.uploads.get_mut(&id).ok_or(S3Error::NoSuchUpload)?;
-        if !(1..=10_000).contains(&number) {
+        if !(1..=MAX_PARTS).contains(&number) {
             return Err(S3Error::InvalidArgument);
         }
+        // A repeated number replaces the part, which makes a retry safe.
         upload.parts.insert(number, body.to_vec());
         Ok(etag(body))
     }
@@ -83,7 +87,7 @@ impl Bucket {
         Ok(upload
             .parts
             .iter()
-            .map(|(&n, body)| (n, etag(body)))
+            .map(|(&number, body)| (number, etag(body)))
             .collect())
     }
 
@@ -97,6 +101,8 @@ impl Bucket {
         if parts.is_empty() || !parts.is_sorted_by(|a, b| a.0 < b.0) {
             return Err(S3Error::InvalidPartOrder);
         }
+
+        // The ETags prove that each stored part is the one that the client meant.
         let mut bodies = Vec::new();
         for (number, listed) in parts {
             let body = upload
@@ -105,15 +111,18 @@ impl Bucket {
                 .filter(|body| etag(body) == *listed);
             bodies.push(body.ok_or(S3Error::InvalidPart)?.as_slice());
         }
-        if bodies
+
+        // Only the last part may be smaller than the minimum.
+        let all_but_last = &bodies[..bodies.len() - 1];
+        if all_but_last
             .iter()
-            .rev()
-            .skip(1)
             .any(|body| body.len() < self.min_part_size)
         {
             return Err(S3Error::EntityTooSmall);
         }
-        self.check(&upload.key, &condition)?;
+
+        // Check the condition now, because the object may have changed during the upload.
+        self.check_condition(&upload.key, &condition)?;
         let etag = multipart_etag(&bodies);
         self.objects
             .insert(upload.key.clone(), (bodies.concat(), etag.clone()));
@@ -122,10 +131,8 @@ impl Bucket {
     }
 
     pub fn abort(&mut self, id: UploadId) -> Result<(), S3Error> {
-        self.uploads
-            .remove(&id)
-            .map(drop)
-            .ok_or(S3Error::NoSuchUpload)
+        self.uploads.remove(&id).ok_or(S3Error::NoSuchUpload)?;
+        Ok(())
     }
 
     /// The bytes that you are billed for: all objects, and the parts of all uploads in progress.
@@ -142,7 +149,7 @@ impl Bucket {
             .sum()
     }
 
-    fn check(&self, key: &str, condition: &Condition) -> Result<(), S3Error> {
+    fn check_condition(&self, key: &str, condition: &Condition) -> Result<(), S3Error> {
         match (condition, self.objects.get(key)) {
             (Condition::IfNoneMatch, Some(_)) => Err(S3Error::PreconditionFailed),
             (Condition::IfMatch(_), None) => Err(S3Error::NoSuchKey),
@@ -162,6 +169,8 @@ pub fn resume(
     let bodies: Vec<_> = data.chunks(part_size).collect();
     let stored: BTreeMap<_, _> = match connection.list_parts() {
         Err(S3Error::NoSuchUpload) => {
+            // An earlier attempt may have completed the upload and lost the response. The ETag
+            // tells us whether the object is ours.
             return match connection.head() {
                 Ok(etag) if etag == multipart_etag(&bodies) => Ok(etag),
                 Ok(_) | Err(S3Error::NoSuchKey) => Err(S3Error::NoSuchUpload),
@@ -170,9 +179,11 @@ pub fn resume(
         }
         listed => listed?.into_iter().collect(),
     };
+
     let mut parts = Vec::new();
     for (number, body) in (1..).zip(bodies) {
         let etag = etag(body);
+        // Compare the content too, because the stored part may come from different data.
         if stored.get(&number) != Some(&etag) {
             connection.upload_part(number, body)?;
         }

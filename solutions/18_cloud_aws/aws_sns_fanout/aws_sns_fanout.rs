@@ -3,7 +3,10 @@ use serde_json::{Map, Value, json};
 /// Attributes are never empty strings or empty arrays.
 pub type Attributes = Map<String, Value>;
 
+const MAX_ATTEMPTS: u32 = 5;
+
 pub struct Policy {
+    /// Each attribute name and its conditions.
     names: Vec<(String, Vec<Condition>)>,
 }
 
@@ -26,12 +29,14 @@ fn scalar(value: &Value) -> Option<Value> {
         .or(value.as_str().map(Value::from))
 }
 
+/// Returns an array's elements, or any other value as a list of one.
 fn elements(value: &Value) -> &[Value] {
     value
         .as_array()
         .map_or(std::slice::from_ref(value), Vec::as_slice)
 }
 
+/// Parses an operator and its operand, such as `[">", 0]`.
 fn comparison(pair: &[Value]) -> Option<(Comparison, f64)> {
     let compare: Comparison = match pair[0].as_str()? {
         "=" => f64::eq,
@@ -49,7 +54,12 @@ impl Condition {
         let Some(object) = value.as_object() else {
             return scalar(value).map(Self::Equal);
         };
-        let (name, argument) = object.iter().next().filter(|_| object.len() == 1)?;
+
+        // A condition has exactly one operator.
+        if object.len() != 1 {
+            return None;
+        }
+        let (name, argument) = object.iter().next()?;
         let list = elements(argument);
         Some(match (name.as_str(), list.len()) {
             ("prefix", _) => Self::Prefix(argument.as_str()?.into()),
@@ -58,6 +68,7 @@ impl Condition {
             ("anything-but", 1..) => {
                 Self::AnythingBut(list.iter().map(scalar).collect::<Option<_>>()?)
             }
+            // One or two pairs of an operator and a number.
             ("numeric", 2 | 4) => {
                 Self::Numeric(list.chunks(2).map(comparison).collect::<Option<_>>()?)
             }
@@ -67,14 +78,16 @@ impl Condition {
 
     fn holds(&self, name: &str, attributes: &Attributes) -> bool {
         let Some(attribute) = attributes.get(name) else {
+            // A missing attribute can only satisfy `exists: false`. It fails even `anything-but`.
             return matches!(self, Self::Exists(false)) && !attributes.is_empty();
         };
+
         let mut values = elements(attribute).iter().filter_map(scalar);
         values.any(|value| match self {
             Self::Equal(wanted) => value == *wanted,
             Self::AnythingBut(unwanted) => !unwanted.contains(&value),
-            Self::Prefix(start) => value.as_str().is_some_and(|s| s.starts_with(start)),
-            Self::Suffix(end) => value.as_str().is_some_and(|s| s.ends_with(end)),
+            Self::Prefix(start) => value.as_str().is_some_and(|text| text.starts_with(start)),
+            Self::Suffix(end) => value.as_str().is_some_and(|text| text.ends_with(end)),
             Self::Numeric(bounds) => value
                 .as_f64()
                 .is_some_and(|n| bounds.iter().all(|(compare, bound)| compare(&n, bound))),
@@ -97,9 +110,11 @@ impl Policy {
     }
 
     pub fn matches(&self, attributes: &Attributes) -> bool {
-        self.names
-            .iter()
-            .all(|(name, list)| list.iter().any(|each| each.holds(name, attributes)))
+        // The names are combined with AND, and each name's conditions with OR.
+        self.names.iter().all(|(name, list)| {
+            list.iter()
+                .any(|condition| condition.holds(name, attributes))
+        })
     }
 }
 
@@ -140,14 +155,15 @@ impl Topic {
 
     pub fn publish(&mut self, id: &str, body: &str, attributes: &Attributes, now: u64) {
         let envelope = json!({"Type": "Notification", "MessageId": id, "Message": body});
-        for each in &mut self.subscriptions {
-            if each.policy.matches(attributes) {
-                let text = if each.raw {
+        // Each subscription has its own queue, so a retry for one isn't a duplicate for the others.
+        for subscription in &mut self.subscriptions {
+            if subscription.policy.matches(attributes) {
+                let text = if subscription.raw {
                     body.into()
                 } else {
                     envelope.to_string()
                 };
-                each.pending.push(Delivery {
+                subscription.pending.push(Delivery {
                     text,
                     due: now,
                     failures: 0,
@@ -158,23 +174,28 @@ impl Topic {
 
     /// `deliver(subscription, text)` returns whether the subscriber accepted the message.
     pub fn tick(&mut self, now: u64, deliver: &mut dyn FnMut(usize, &str) -> bool) {
-        const TRIES: u32 = 5;
-        for (number, each) in self.subscriptions.iter_mut().enumerate() {
-            each.pending.retain_mut(|delivery| {
+        for (number, subscription) in self.subscriptions.iter_mut().enumerate() {
+            // The closure returns whether the delivery stays in the queue.
+            subscription.pending.retain_mut(|delivery| {
                 if delivery.due > now {
                     return true;
                 }
                 if deliver(number, &delivery.text) {
                     return false;
                 }
+
+                // Exponential backoff: 1, 2, 4 and then 8 seconds.
                 delivery.due = now + (1 << delivery.failures);
                 delivery.failures += 1;
                 true
             });
-            let dead = each
+
+            let dead = subscription
                 .pending
-                .extract_if(.., |delivery| delivery.failures == TRIES);
-            each.dead_letters.extend(dead.map(|delivery| delivery.text));
+                .extract_if(.., |delivery| delivery.failures == MAX_ATTEMPTS);
+            subscription
+                .dead_letters
+                .extend(dead.map(|delivery| delivery.text));
         }
     }
 }
