@@ -23,6 +23,12 @@ const INCREMENTAL_INDEXING: u8 = 0b0100_0000;
 const SIZE_UPDATE: u8 = 0b0010_0000;
 const NEVER_INDEXED: u8 = 0b0001_0000;
 
+// The width of that prefix in each representation.
+const INDEXED_BITS: u32 = 7;
+const INCREMENTAL_BITS: u32 = 6;
+const SIZE_UPDATE_BITS: u32 = 5;
+const UNINDEXED_BITS: u32 = 4;
+
 /// The static table plus the dynamic table for one direction of a connection.
 pub struct Table {
     /// The dynamic entries, newest first.
@@ -121,15 +127,15 @@ impl Decoder {
         let mut headers = Vec::new();
         while let Some(&first) = octets.first() {
             if first >= INDEXED {
-                let index = read_integer(octets, 7)?;
+                let index = read_integer(octets, INDEXED_BITS)?;
                 let (name, value) = self.table.get(index as usize).ok_or(Malformed)?;
                 headers.push((name.to_vec(), value.to_vec()));
             } else if first >= INCREMENTAL_INDEXING {
-                let header = self.read_literal(octets, 6)?;
+                let header = self.read_literal(octets, INCREMENTAL_BITS)?;
                 self.table.insert(header.clone());
                 headers.push(header);
             } else if first >= SIZE_UPDATE {
-                let size = read_integer(octets, 5)? as usize;
+                let size = read_integer(octets, SIZE_UPDATE_BITS)? as usize;
                 // A size update is valid only at the start of a block.
                 if !headers.is_empty() || size > self.limit {
                     return Err(Malformed);
@@ -137,7 +143,7 @@ impl Decoder {
                 self.table.resize(size);
             } else {
                 // A literal without indexing, or a never-indexed one. Neither changes the table.
-                headers.push(self.read_literal(octets, 4)?);
+                headers.push(self.read_literal(octets, UNINDEXED_BITS)?);
             }
         }
         Ok(headers)
@@ -188,9 +194,9 @@ impl Encoder {
         if let Some((lowest, last)) = self.resized.take() {
             // The peer needs the lowest size too, so that it evicts the same entries that we did.
             if lowest < last {
-                write_integer(lowest as u32, 5, SIZE_UPDATE, &mut out);
+                write_integer(lowest as u32, SIZE_UPDATE_BITS, SIZE_UPDATE, &mut out);
             }
-            write_integer(last as u32, 5, SIZE_UPDATE, &mut out);
+            write_integer(last as u32, SIZE_UPDATE_BITS, SIZE_UPDATE, &mut out);
         }
 
         for header in headers {
@@ -203,16 +209,16 @@ impl Encoder {
             if let Some((index, _)) = exact_match
                 && !sensitive
             {
-                write_integer(*index as u32, 7, INDEXED, &mut out);
+                write_integer(*index as u32, INDEXED_BITS, INDEXED, &mut out);
                 continue;
             }
 
             // Write a literal. Index 0 means that the name follows as a string.
             let index = same_name.first().map_or(0, |(index, _)| *index as u32);
             if sensitive {
-                write_integer(index, 4, NEVER_INDEXED, &mut out);
+                write_integer(index, UNINDEXED_BITS, NEVER_INDEXED, &mut out);
             } else {
-                write_integer(index, 6, INCREMENTAL_INDEXING, &mut out);
+                write_integer(index, INCREMENTAL_BITS, INCREMENTAL_INDEXING, &mut out);
             }
             if index == 0 {
                 write_string(name, &mut out);
