@@ -119,7 +119,7 @@ impl Broker {
             return Err(Code::OffsetOutOfRange);
         }
 
-        // The first batch may start before `offset`. The client skips the records that it has seen.
+        // The first batch may start before `offset`. The client skips the earlier records.
         let batches = &self.log(topic, partition)?.batches;
         let first = batches.partition_point(|(end, _)| *end <= offset);
 
