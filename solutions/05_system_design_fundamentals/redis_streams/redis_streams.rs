@@ -19,13 +19,19 @@ pub struct Worker {
     pub batch: usize,
 }
 
+/// As a group's starting ID, this includes the existing entries, which `$` would skip.
+const FROM_BEGINNING: &str = "0";
+/// Asks `XREADGROUP` for entries that have never been delivered to the group.
+const NEW_ENTRIES: &str = ">";
+
 fn body(entry: &StreamId) -> String {
     entry.get("body").unwrap_or_default()
 }
 
 impl Worker {
     pub fn create_group(&self, redis: &mut impl ConnectionLike) -> RedisResult<()> {
-        match redis.xgroup_create_mkstream(&self.stream, &self.group, "0") {
+        match redis.xgroup_create_mkstream(&self.stream, &self.group, FROM_BEGINNING) {
+            // The group already exists.
             Err(error) if error.code() == Some("BUSYGROUP") => Ok(()),
             result => result,
         }
@@ -39,8 +45,11 @@ impl Worker {
         let options = StreamReadOptions::default()
             .group(&self.group, &self.consumer)
             .count(self.batch);
-        let reply: StreamReadReply = redis.xread_options(&[&self.stream], &[">"], &options)?;
+        let reply: StreamReadReply =
+            redis.xread_options(&[&self.stream], &[NEW_ENTRIES], &options)?;
+
         for entry in reply.keys.iter().flat_map(|key| &key.ids) {
+            // Acknowledge only after handling, so that a crash leaves the entry pending.
             if handle(&body(entry)) {
                 self.acknowledge(redis, entry)?;
             }
@@ -53,6 +62,7 @@ impl Worker {
         redis: &mut impl ConnectionLike,
         mut handle: impl FnMut(&str) -> bool,
     ) -> RedisResult<()> {
+        // The range from `-` to `+` covers all IDs.
         let idle: StreamPendingCountReply = redis::cmd("XPENDING")
             .arg((
                 &self.stream,
@@ -64,8 +74,10 @@ impl Worker {
                 self.batch,
             ))
             .query(redis)?;
+
         for pending in idle.ids {
-            // The reply is empty if another worker has claimed the entry in the meantime.
+            // A claim resets the idle time. If another worker got there first, the entry no longer
+            // meets `MIN_IDLE_MS`, and the reply is empty.
             let claimed: StreamClaimReply = redis.xclaim(
                 &self.stream,
                 &self.group,
@@ -73,8 +85,11 @@ impl Worker {
                 MIN_IDLE_MS,
                 &[&pending.id],
             )?;
+
             for entry in &claimed.ids {
                 if pending.times_delivered >= MAX_DELIVERIES {
+                    // Add before acknowledging, so that a crash in between can't lose the entry.
+                    // With `*`, Redis generates the ID.
                     let _: String =
                         redis.xadd(&self.dead_letters, "*", &[("body", body(entry))])?;
                     self.acknowledge(redis, entry)?;

@@ -94,12 +94,16 @@ pub fn append(
     events: &[Event],
     at: i64,
 ) -> Result<i64, Error> {
+    // Take the write lock before reading the version, so that no writer can get in between the
+    // check and the inserts.
     let tx = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let mut version: i64 = tx.query_row(
         "SELECT coalesce(max(version), 0) FROM events WHERE stream = ?",
         [stream],
         |row| row.get(0),
     )?;
+
+    // Optimistic concurrency control: the caller's decision holds only for the version that it saw.
     let wanted = match expected {
         Expected::Any => version,
         Expected::NoStream => 0,
@@ -108,6 +112,7 @@ pub fn append(
     if version != wanted {
         return Err(Error::Conflict(version));
     }
+
     for event in events {
         version += 1;
         tx.execute(
@@ -122,11 +127,13 @@ pub fn append(
             ],
         )?;
     }
+
     tx.commit()?;
     Ok(version)
 }
 
 pub fn upcast(mut event: Event) -> Event {
+    // Each round moves up one schema, so a new schema needs only one more step.
     while let Some(data) = event.data.as_object_mut() {
         match (event.kind.as_str(), event.schema) {
             ("Deposited", 1) => {
@@ -150,6 +157,7 @@ pub fn read_stream(db: &Connection, stream: &str, after: i64) -> Result<Vec<Stor
 }
 
 pub fn read_all(db: &Connection, after: i64, limit: u32) -> Result<Vec<Stored>, Error> {
+    // Order by position, because the writers' clocks aren't synchronized.
     select(
         db,
         "SELECT * FROM events WHERE position > ? ORDER BY position LIMIT ?",
@@ -158,20 +166,24 @@ pub fn read_all(db: &Connection, after: i64, limit: u32) -> Result<Vec<Stored>, 
 }
 
 pub fn load(db: &Connection, stream: &str) -> Result<Account, Error> {
-    let saved: Option<(i64, String)> = db
+    // A snapshot is only a cache. One with another schema is ignored, and the events rebuild the
+    // state.
+    let snapshot_row: Option<(i64, String)> = db
         .query_row(
             "SELECT version, balances FROM snapshots WHERE stream = ? AND schema = ?",
             (stream, SNAPSHOT_SCHEMA),
             |row| row.try_into(),
         )
         .optional()?;
-    let mut account = match saved {
+    let mut account = match snapshot_row {
         Some((version, json)) => Account {
             version,
             balances: serde_json::from_str(&json)?,
         },
         None => Account::default(),
     };
+
+    // Replay only the events after the snapshot.
     for stored in read_stream(db, stream, account.version)? {
         account.apply(&stored.event);
     }
