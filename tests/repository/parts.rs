@@ -19,10 +19,11 @@ fn no_step_is_longer_than_two_hours() {
 }
 
 #[test]
-fn no_step_of_junior_is_longer_than_90_minutes() {
+fn no_step_of_junior_or_mid_is_longer_than_90_minutes() {
     let course = Course::official().unwrap();
-    let junior = course.roadmap("junior").unwrap();
-    let steps = junior.blocks().flat_map(|block| &block.steps);
+    let roadmaps = ["junior", "mid"].map(|name| course.roadmap(name).unwrap());
+    let blocks = roadmaps.iter().flat_map(|roadmap| roadmap.blocks());
+    let steps = blocks.flat_map(|block| &block.steps);
     let exercises = steps.filter_map(|step| course.exercise(step.exercise()?));
 
     let versions = exercises.flat_map(Exercise::versions);
@@ -31,10 +32,11 @@ fn no_step_of_junior_is_longer_than_90_minutes() {
 }
 
 #[test]
-fn only_a_stage_has_required_steps_of_more_than_90_minutes() {
+fn only_a_stage_without_part_commits_has_required_steps_of_more_than_90_minutes() {
     let course = Course::official().unwrap();
+    let is_exempt = |it: &Exercise| it.is_stage() && !has_part_commits(&course, it);
     let exercises = course.exercises().iter();
-    let required = exercises.filter(|it| !it.is_stage() && is_listed(&course, it));
+    let required = exercises.filter(|it| is_listed(&course, it) && !is_exempt(it));
 
     let versions = required.flat_map(Exercise::versions);
     let too_long = versions.filter(|version| longest_step(version) > LONGEST_REQUIRED_STEP_MINUTES);
