@@ -1,7 +1,31 @@
-//! Each test runs the scenario of the same name in the kit's `raftbed/src/scenarios/clients.rs`, usually in
-//! several variations. The simulator checks the safety rules after every event.
+//! Most tests run the scenario of the same name in the kit's `raftbed/src/scenarios/clients.rs`, usually
+//! in several variations. The simulator checks the safety rules after every event.
+//!
+//! A test that runs as an earlier `Stage` leaves out the checks that need a later part.
 
 use raftbed::scenarios::clients;
+use raftbed::{N1, N2, N3, Stage};
+
+#[test]
+fn a_retried_write_takes_effect_once() {
+    Stage::Recovery.run(3, |sim| {
+        let nodes = sim.nodes();
+        sim.establish(N1, &[N2, N3])?;
+
+        // The first retry arrives before the write is committed.
+        let call = sim.send_append(1, N1);
+        sim.resend(call, N1);
+        sim.commit_append(2, N1)?;
+        sim.expect_retry_to_succeed(call, &nodes);
+
+        sim.establish(N2, &[N1, N3])?;
+        sim.expect_retry_to_succeed(call, &nodes);
+
+        sim.restart(&nodes);
+        sim.expect_retry_to_succeed(call, &nodes);
+        Some(())
+    });
+}
 
 #[test]
 fn a_retry_gets_the_original_result() {

@@ -1,7 +1,44 @@
-//! Each test runs the scenario of the same name in the kit's `raftbed/src/scenarios/recovery.rs`, usually in
-//! several variations. The simulator checks the safety rules after every event.
+//! Most tests run the scenario of the same name in the kit's `raftbed/src/scenarios/recovery.rs`, usually
+//! in several variations. The simulator checks the safety rules after every event.
+//!
+//! A test that runs as an earlier `Stage` leaves out the checks that need a later part.
 
 use raftbed::scenarios::recovery;
+use raftbed::{N1, N2, N3, Stage};
+
+#[test]
+fn an_idle_cluster_keeps_its_terms_when_it_restarts() {
+    Stage::Election.run(3, |sim| {
+        let nodes = sim.nodes();
+        sim.establish(N1, &[N2])?;
+
+        // N3 learns the term without voting in it.
+        sim.heal();
+        sim.expect_leader(&nodes);
+        sim.restart(&nodes);
+        Some(())
+    });
+}
+
+#[test]
+fn a_restarted_node_does_not_vote_twice() {
+    Stage::Election.run(3, |sim| {
+        let start = sim.mark();
+        sim.nominate(N1, &[N3])?;
+        sim.nominate(N2, &[N3])?;
+        if sim.term(N1) != sim.term(N2) {
+            return None;
+        }
+
+        let requests = start..sim.mark();
+        sim.round_trip(N1, N3, requests.clone());
+        for voter in [N3, N1] {
+            sim.restart(&[voter]);
+            sim.round_trip(N2, voter, requests.clone());
+        }
+        Some(())
+    });
+}
 
 #[test]
 fn a_single_node_keeps_its_data() {
