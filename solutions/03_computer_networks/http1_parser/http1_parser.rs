@@ -93,8 +93,9 @@ impl RequestParser {
     /// Removes and returns everything up to and including `end`, if it is in the buffer. Fails with
     /// 431 if `end` can no longer arrive within `MAX_HEAD` bytes.
     fn take_until(&mut self, end: &[u8]) -> Result<Option<Vec<u8>>, BadRequest> {
-        let within = &self.buffer[..self.buffer.len().min(MAX_HEAD)];
-        match find(within, end) {
+        // Search only up to the limit, so that the result doesn't depend on how the input is split.
+        let searchable = &self.buffer[..self.buffer.len().min(MAX_HEAD)];
+        match find(searchable, end) {
             Some(at) => Ok(Some(self.buffer.drain(..at + end.len()).collect())),
             None if self.buffer.len() >= MAX_HEAD => Err(BadRequest { status: 431 }),
             None => Ok(None),
@@ -113,18 +114,21 @@ impl RequestParser {
             match self.state {
                 State::Nothing(bad) => return Err(bad),
                 State::Head => {
+                    // Some clients send an extra CRLF after a body.
                     while self.buffer.starts_with(CRLF) {
-                        self.buffer.drain(..2);
+                        self.buffer.drain(..CRLF.len());
                     }
+
                     // If the request line hasn't ended yet, it's the target that is too long.
-                    let long = match find(&self.buffer, CRLF) {
-                        Some(at) if at + 2 <= MAX_HEAD => 431,
+                    let status = match find(&self.buffer, CRLF) {
+                        Some(at) if at + CRLF.len() <= MAX_HEAD => 431,
                         _ => 414,
                     };
                     let block = self.take_until(b"\r\n\r\n");
-                    let Some(block) = block.map_err(|_| BadRequest { status: long })? else {
+                    let Some(block) = block.map_err(|_| BadRequest { status })? else {
                         return Ok(None);
                     };
+
                     let head = parse_head(&block)?;
                     self.state = framing(&head, self.max_body)?;
                     return Ok(Some(Event::Head(head)));
@@ -134,15 +138,17 @@ impl RequestParser {
                     return Ok(Some(Event::End));
                 }
                 State::Body(left) => {
-                    let piece = self.take_up_to(left);
-                    self.state = State::Body(left - piece.len() as u64);
-                    return Ok(body(piece));
+                    let bytes = self.take_up_to(left);
+                    self.state = State::Body(left - bytes.len() as u64);
+                    return Ok(body(bytes));
                 }
                 State::ChunkSize(before) => {
                     let Some(line) = self.take_until(CRLF)? else {
                         return Ok(None);
                     };
-                    let size = chunk_size(&line[..line.len() - 2])?;
+                    let size = chunk_size(&line[..line.len() - CRLF.len()])?;
+
+                    // The limit applies to the whole body, or many small chunks would bypass it.
                     let total = before.saturating_add(size);
                     if total > self.max_body {
                         return Err(BadRequest { status: 413 });
@@ -154,27 +160,29 @@ impl RequestParser {
                 }
                 State::Chunk(0, total) => self.state = State::ChunkEnd(total),
                 State::Chunk(left, total) => {
-                    let piece = self.take_up_to(left);
-                    self.state = State::Chunk(left - piece.len() as u64, total);
-                    return Ok(body(piece));
+                    let bytes = self.take_up_to(left);
+                    self.state = State::Chunk(left - bytes.len() as u64, total);
+                    return Ok(body(bytes));
                 }
                 State::ChunkEnd(total) => {
-                    if self.buffer.len() < 2 {
+                    if self.buffer.len() < CRLF.len() {
                         return Ok(None);
                     }
+                    // Anything else means that the chunk's size was wrong.
                     if self.take_up_to(2) != CRLF {
                         return Err(BAD);
                     }
                     self.state = State::ChunkSize(total);
                 }
                 State::Trailers => {
-                    let empty = self.buffer.starts_with(CRLF);
-                    let end = if empty { CRLF } else { b"\r\n\r\n" };
+                    // Without trailer fields, only the empty line follows the last chunk.
+                    let is_empty = self.buffer.starts_with(CRLF);
+                    let end = if is_empty { CRLF } else { b"\r\n\r\n" };
                     let Some(block) = self.take_until(end)? else {
                         return Ok(None);
                     };
                     self.state = State::Body(0);
-                    if !empty {
+                    if !is_empty {
                         return Ok(Some(Event::Trailers(parse_fields(&block)?)));
                     }
                 }
@@ -186,8 +194,8 @@ impl RequestParser {
 const CRLF: &[u8] = b"\r\n";
 
 /// Returns a `Body` event for the bytes, or `None` if there are none.
-fn body(piece: Vec<u8>) -> Option<Event> {
-    (!piece.is_empty()).then_some(Event::Body(piece))
+fn body(bytes: Vec<u8>) -> Option<Event> {
+    (!bytes.is_empty()).then_some(Event::Body(bytes))
 }
 
 /// Parses CRLF-terminated fields followed by an empty line.
@@ -197,7 +205,7 @@ fn parse_fields(mut block: &[u8]) -> Result<Vec<Header>, BadRequest> {
         && at > 0
     {
         fields.push(parse_field(&block[..at])?);
-        block = &block[at + 2..];
+        block = &block[at + CRLF.len()..];
     }
     Ok(fields)
 }
@@ -206,10 +214,12 @@ fn parse_fields(mut block: &[u8]) -> Result<Vec<Header>, BadRequest> {
 fn parse_head(block: &[u8]) -> Result<Head, BadRequest> {
     let end = find(block, CRLF).ok_or(BAD)?;
     let mut parts = block[..end].splitn(3, |&b| b == b' ');
-    let [method, target, version] = [(); 3].map(|()| parts.next().unwrap_or_default());
+    // A missing part is empty, which the checks below reject.
+    let [method, target, version] = std::array::from_fn(|_| parts.next().unwrap_or_default());
     if !is_token(method) || target.is_empty() || !target.iter().all(u8::is_ascii_graphic) {
         return Err(BAD);
     }
+
     let minor = match version {
         b"HTTP/1.0" => 0,
         [b'H', b'T', b'T', b'P', b'/', b'1', b'.', b'1'..=b'9'] => 1,
@@ -220,12 +230,15 @@ fn parse_head(block: &[u8]) -> Result<Head, BadRequest> {
         }
         _ => return Err(BAD),
     };
+
     let head = Head {
         method: text(method),
         target: text(target),
         minor,
-        headers: parse_fields(&block[end + 2..])?,
+        headers: parse_fields(&block[end + CRLF.len()..])?,
     };
+
+    // With two hosts, a proxy and its backend might each pick a different one.
     let hosts = head.values("host").count();
     if hosts > 1 || (hosts == 0 && minor == 1) {
         return Err(BAD);
@@ -237,9 +250,13 @@ fn parse_head(block: &[u8]) -> Result<Head, BadRequest> {
 fn parse_field(line: &[u8]) -> Result<Header, BadRequest> {
     let colon = find(line, b":").ok_or(BAD)?;
     let (name, value) = (&line[..colon], &line[colon + 1..]);
+
+    // The name isn't trimmed, because parsers disagree on what whitespace around it means. A bare
+    // CR or LF in the value could end the line for another parser.
     if !is_token(name) || value.iter().any(|&b| b.is_ascii_control() && b != b'\t') {
         return Err(BAD);
     }
+
     let value = text(value);
     Ok((text(name), value.trim_matches([' ', '\t']).to_string()))
 }
@@ -252,9 +269,13 @@ fn framing(head: &Head, max_body: u64) -> Result<State, BadRequest> {
         .map(|coding| coding.trim_ascii().to_ascii_lowercase())
         .collect();
     let lengths: Vec<&str> = head.values("content-length").collect();
+
+    // Accept only unambiguous framing. If a proxy and its backend disagree on where the body ends,
+    // an attacker can smuggle a request inside it.
     match (codings.as_slice(), lengths.as_slice()) {
         ([], []) => Ok(State::Body(0)),
         ([], [length]) => {
+            // `parse` alone would accept a leading `+`.
             if length.is_empty() || !length.bytes().all(|b| b.is_ascii_digit()) {
                 return Err(BAD);
             }
@@ -270,24 +291,28 @@ fn framing(head: &Head, max_body: u64) -> Result<State, BadRequest> {
                 return Err(BAD);
             }
             if !others.is_empty() {
+                // Not Implemented: the framing is valid, but we can't decode the other codings.
                 return Err(BadRequest { status: 501 });
             }
             Ok(State::ChunkSize(0))
         }
+        // For example, both headers, two lengths, or a final coding other than chunked.
         _ => Err(BAD),
     }
 }
 
 /// Parses a chunk-size line, without its CRLF.
 fn chunk_size(line: &[u8]) -> Result<u64, BadRequest> {
-    let clean = !line.iter().any(|&b| b.is_ascii_control() && b != b'\t');
+    let is_clean = !line.iter().any(|&b| b.is_ascii_control() && b != b'\t');
     let size = match find(line, b";") {
         Some(at) => line[..at].trim_ascii_end(),
         None => line,
     };
-    if !clean || size.is_empty() || !size.iter().all(u8::is_ascii_hexdigit) {
+    if !is_clean || size.is_empty() || !size.iter().all(u8::is_ascii_hexdigit) {
         return Err(BAD);
     }
+
+    // Valid digits can only fail to parse by overflowing, and such a size exceeds the limit.
     Ok(u64::from_str_radix(&text(size), 16).unwrap_or(u64::MAX))
 }
 

@@ -82,10 +82,13 @@ impl Router {
         let Some(methods) = self.routes.get(path) else {
             return Err(Response::new(404, "no such path\n"));
         };
-        let stands_in = if method == "HEAD" { "GET" } else { method };
-        if let Some(handler) = methods.get(method).or_else(|| methods.get(stands_in)) {
+
+        // A GET route also handles HEAD, unless there is a HEAD route.
+        let fallback = if method == "HEAD" { "GET" } else { method };
+        if let Some(handler) = methods.get(method).or_else(|| methods.get(fallback)) {
             return Ok(handler);
         }
+
         let mut allowed: Vec<&str> = methods.keys().map(String::as_str).collect();
         if methods.contains_key("GET") && !methods.contains_key("HEAD") {
             allowed.push("HEAD");
@@ -126,8 +129,8 @@ impl Server {
             max_body,
             connections: Mutex::default(),
         });
-        let theirs = shared.clone();
-        let accepting = thread::spawn(move || accept(listener, &theirs));
+        let thread_shared = shared.clone();
+        let accepting = thread::spawn(move || accept(listener, &thread_shared));
         Self {
             addr,
             shared,
@@ -139,13 +142,15 @@ impl Server {
     pub fn shutdown(self) {
         let mut connections = self.shared.connections();
         connections.stopped = true;
-        for (stream, answering) in connections.open.values() {
-            if !answering {
+        for (stream, is_responding) in connections.open.values() {
+            // A connection that is responding closes itself when its response is complete.
+            if !is_responding {
                 // The connection's thread is blocked in a read.
                 wake::shutdown(stream, Shutdown::Both);
             }
         }
         drop(connections);
+
         // `accept` checks `stopped` whenever a client connects.
         drop(TcpStream::connect(self.addr));
         self.accepting.join().expect("accept does not panic");
@@ -249,10 +254,12 @@ fn exchange(shared: &Shared, id: u64, requests: &mut Requests<'_>) -> io::Result
     let mut stream = requests.stream;
     let mut head = None;
     let mut body = Vec::new();
+    // Read the whole body even if no handler needs it, because the next request starts after it.
     loop {
         match requests.next()? {
             None => return Ok(false),
             Some(Err(bad)) => {
+                // The start of the next request is unknown, so the connection must close.
                 let response = Response::new(bad.status, format!("{}\n", reason(bad.status)));
                 return write_response(&mut stream, response, Framing::last(head.as_ref()));
             }
@@ -267,11 +274,13 @@ fn exchange(shared: &Shared, id: u64, requests: &mut Requests<'_>) -> io::Result
                 }
                 head = Some(new);
             }
-            Some(Ok(Event::Body(piece))) => body.extend(piece),
+            Some(Ok(Event::Body(bytes))) => body.extend(bytes),
             Some(Ok(Event::Trailers(_))) => {}
             Some(Ok(Event::End)) => break,
         }
     }
+
+    // Once the connection is marked as answering, `shutdown` lets this response finish.
     let (Some(head), true) = (head, shared.answering(id, true)) else {
         return Ok(false);
     };
@@ -282,11 +291,13 @@ fn exchange(shared: &Shared, id: u64, requests: &mut Requests<'_>) -> io::Result
     };
     let response = match shared.router.find(&head.method, head.path()) {
         Ok(handler) => handler(&Request { head, body }),
-        Err(refusal) => refusal,
+        Err(rejection) => rejection,
     };
+
+    // If a shutdown began while the handler ran, this response announces the close.
     framing.keep_alive &= shared.answering(id, true);
-    let stays = write_response(&mut stream, response, framing)?;
-    Ok(shared.answering(id, false) && stays)
+    let stays_open = write_response(&mut stream, response, framing)?;
+    Ok(shared.answering(id, false) && stays_open)
 }
 
 /// Returns whether the client may be waiting for 100 Continue before it sends the body.
@@ -297,12 +308,13 @@ fn expects_continue(head: &Head) -> bool {
 
 /// Returns whether the request allows the connection to stay open.
 fn keeps_alive(head: &Head) -> bool {
-    let says = |word: &str| {
+    let has_option = |name: &str| {
         head.values("connection")
             .flat_map(|value| value.split(','))
-            .any(|option| option.trim().eq_ignore_ascii_case(word))
+            .any(|option| option.trim().eq_ignore_ascii_case(name))
     };
-    !says("close") && (head.minor == 1 || says("keep-alive"))
+    // Connections are persistent by default only since HTTP/1.1.
+    !has_option("close") && (head.minor == 1 || has_option("keep-alive"))
 }
 
 /// Describes how a response must be sent.
@@ -328,48 +340,57 @@ impl Framing {
 
 /// Writes a response. Returns whether the connection may stay open.
 fn write_response(out: &mut impl Write, response: Response, framing: Framing) -> io::Result<bool> {
-    let splits = |(_, value): &(String, String)| value.contains(['\r', '\n', '\0']);
+    // A line break in a value would let it inject headers or a whole response (response splitting).
+    let is_unsafe = |(_, value): &(String, String)| value.contains(['\r', '\n', '\0']);
     let Response {
         status,
         headers,
         body,
-    } = if response.headers.iter().any(splits) {
+    } = if response.headers.iter().any(is_unsafe) {
         Response::new(500, "invalid response header value\n")
     } else {
         response
     };
+
+    // 204 No Content and 304 Not Modified never have a body.
     let has_body = status != 204 && status != 304;
     let chunked = matches!(body, Body::Chunks(_)) && framing.minor == 1;
-    let until_end = matches!(body, Body::Chunks(_)) && framing.minor == 0 && has_body;
-    let stays = framing.keep_alive && !until_end;
+    // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of a streamed body.
+    let ends_at_close = matches!(body, Body::Chunks(_)) && framing.minor == 0 && has_body;
+    let stays_open = framing.keep_alive && !ends_at_close;
 
     let mut head = format!(
         "HTTP/1.1 {status} {}\r\nDate: {}\r\n",
         reason(status),
         date()
     );
-    let ours = |name: &str| {
+    // The server sets these itself, because a handler's values could contradict the actual framing.
+    let is_reserved = |name: &str| {
         let fields = ["Connection", "Content-Length", "Date", "Transfer-Encoding"];
         fields.iter().any(|field| field.eq_ignore_ascii_case(name))
     };
-    for (name, value) in headers.iter().filter(|(name, _)| !ours(name)) {
+    for (name, value) in headers.iter().filter(|(name, _)| !is_reserved(name)) {
         head += &format!("{name}: {value}\r\n");
     }
+
     match &body {
         Body::Full(bytes) if has_body => head += &format!("Content-Length: {}\r\n", bytes.len()),
         Body::Chunks(_) if has_body && chunked => head += "Transfer-Encoding: chunked\r\n",
         _ => {}
     }
-    match (stays, framing.minor) {
+    match (stays_open, framing.minor) {
         (false, _) => head += "Connection: close\r\n",
         (true, 0) => head += "Connection: keep-alive\r\n",
         (true, _) => {}
     }
+
+    // The response to HEAD ends here, with the same headers as the response to GET.
     let mut bytes = (head + "\r\n").into_bytes();
     if !has_body || framing.head_only {
         out.write_all(&bytes)?;
-        return Ok(stays);
+        return Ok(stays_open);
     }
+
     match body {
         Body::Full(body) => {
             bytes.extend(body);
@@ -377,6 +398,7 @@ fn write_response(out: &mut impl Write, response: Response, framing: Framing) ->
         }
         Body::Chunks(parts) => {
             out.write_all(&bytes)?;
+            // An empty chunk would end the body.
             for part in parts.filter(|part| !part.is_empty()) {
                 if !chunked {
                     out.write_all(&part)?;
@@ -392,7 +414,7 @@ fn write_response(out: &mut impl Write, response: Response, framing: Framing) ->
             }
         }
     }
-    Ok(stays)
+    Ok(stays_open)
 }
 
 /// Given: returns the reason phrase for a status code.

@@ -19,6 +19,10 @@ pub const INITIAL_WINDOW: i64 = 65_535;
 pub const CONNECTION_WINDOW: i64 = 131_070;
 /// The maximum size of a window.
 pub const MAX_WINDOW: i64 = (1 << 31) - 1;
+/// The highest bit of a window increment is reserved.
+const INCREMENT_MASK: u32 = 0x7fff_ffff;
+/// The valid values of the MAX_FRAME_SIZE setting.
+const FRAME_SIZES: std::ops::Range<u32> = 1 << 14..1 << 24;
 
 const DATA: u8 = 0;
 const HEADERS: u8 = 1;
@@ -201,12 +205,17 @@ impl Conn {
 
     /// Reports that the application has consumed this many bytes of a stream's data.
     pub fn release(&mut self, stream: u32, octets: usize) {
+        // A WINDOW_UPDATE with an increment of 0 is a protocol error.
         if octets == 0 {
             return;
         }
+
+        // Always credit the connection, even for a closed stream, or its window would shrink for
+        // good.
         let increment = (octets as u32).to_be_bytes();
         self.recv_window += octets as i64;
         self.send(WINDOW_UPDATE, 0, 0, &increment);
+
         let open = self.streams.get_mut(&stream).filter(|state| !state.ended);
         if let Some(state) = open {
             state.recv_window += octets as i64;
@@ -217,25 +226,30 @@ impl Conn {
     /// Sends as much of the pending bodies as the windows allow, round-robin.
     fn flush(&mut self) {
         while self.send_window > 0 {
-            let ready = |(_, s): &(&u32, &Stream)| !s.body.is_empty() && s.send_window > 0;
+            // Round-robin: continue after the stream that sent last, and wrap around.
+            let ready =
+                |(_, state): &(&u32, &Stream)| !state.body.is_empty() && state.send_window > 0;
             let next = self.streams.range(self.turn + 1..).find(ready);
-            let Some((&number, _)) = next.or_else(|| self.streams.iter().find(ready)) else {
+            let Some((&id, _)) = next.or_else(|| self.streams.iter().find(ready)) else {
                 return;
             };
-            let Some(state) = self.streams.get_mut(&number) else {
+            let Some(state) = self.streams.get_mut(&id) else {
                 return;
             };
+
+            // The connection's window, the stream's window and the frame size all limit a frame.
             let window = self.send_window.min(state.send_window) as usize;
             let length = state.body.len().min(window).min(self.max_frame);
             let data: Vec<u8> = state.body.drain(..length).collect();
             state.send_window -= length as i64;
             self.send_window -= length as i64;
-            self.turn = number;
+            self.turn = id;
+
             if state.body.is_empty() {
-                self.send(DATA, END_STREAM, number, &data);
-                self.end(number, |stream| &mut stream.answered);
+                self.send(DATA, END_STREAM, id, &data);
+                self.end(id, |stream| &mut stream.answered);
             } else {
-                self.send(DATA, 0, number, &data);
+                self.send(DATA, 0, id, &data);
             }
         }
     }
@@ -422,10 +436,14 @@ impl Conn {
         let octets = frame.payload.len();
         let data = unpadded(frame)?.to_vec();
         let end = frame.flags & END_STREAM != 0;
+
+        // The whole payload counts against the windows, including its padding.
         self.recv_window -= octets as i64;
         if self.recv_window < 0 {
             return Err(FlowControlError);
         }
+
+        // The application never releases bytes that it doesn't see, so release them here.
         match self.streams.get_mut(&stream) {
             Some(state) if state.ended => {
                 self.reset(stream, StreamClosed);
@@ -444,7 +462,9 @@ impl Conn {
                 }
                 self.release(stream, padding);
             }
+            // The stream was never opened.
             None if stream > self.last || stream.is_multiple_of(2) => return Err(ProtocolError),
+            // The client may have sent this frame before it received our RST_STREAM.
             None if self.reset.contains(&stream) => self.release(stream, octets),
             None => return Err(StreamClosed),
         }
@@ -453,23 +473,30 @@ impl Conn {
 
     fn window_update(&mut self, frame: &Frame) -> Result<(), Code> {
         let increment: [u8; 4] = frame.payload[..].try_into().map_err(|_| FrameSizeError)?;
-        let increment = i64::from(u32::from_be_bytes(increment) & 0x7fff_ffff);
+        let increment = i64::from(u32::from_be_bytes(increment) & INCREMENT_MASK);
+
+        // Stream 0 stands for the connection.
         let stream = frame.stream;
         let window = match self.streams.get_mut(&stream) {
             Some(state) => &mut state.send_window,
             None if stream == 0 => &mut self.send_window,
             None if stream > self.last || stream.is_multiple_of(2) => return Err(ProtocolError),
+            // An update may still be in flight when its stream closes.
             None => return Ok(()),
         };
+
         *window += increment;
         let code = match increment {
             0 => ProtocolError,
             _ if *window > MAX_WINDOW => FlowControlError,
             _ => {
+                // Data may have been waiting for this room.
                 self.flush();
                 return Ok(());
             }
         };
+
+        // An error on a stream resets only that stream.
         if stream == 0 {
             return Err(code);
         }
@@ -479,11 +506,14 @@ impl Conn {
 
     /// Applies a new INITIAL_WINDOW_SIZE from the client.
     fn initial_window(&mut self, size: u32) -> Result<(), Code> {
+        // Apply the difference, because open streams have used part of their windows. A window may
+        // become negative, and the connection's window is not affected.
         let difference = i64::from(size) - self.initial_window;
         self.initial_window = i64::from(size);
         for state in self.streams.values_mut() {
             state.send_window += difference;
         }
+
         let windows = self.streams.values().map(|state| state.send_window);
         if windows
             .chain([self.initial_window])
@@ -491,6 +521,7 @@ impl Conn {
         {
             return Err(FlowControlError);
         }
+
         self.flush();
         Ok(())
     }
@@ -539,7 +570,7 @@ impl Conn {
 
     /// Applies a new MAX_FRAME_SIZE from the client.
     fn max_frame(&mut self, size: u32) -> Result<(), Code> {
-        if !(1 << 14..1 << 24).contains(&size) {
+        if !FRAME_SIZES.contains(&size) {
             return Err(ProtocolError);
         }
         self.max_frame = size as usize;

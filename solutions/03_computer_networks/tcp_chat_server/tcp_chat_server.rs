@@ -10,6 +10,8 @@ mod wake;
 /// The maximum length of a line in bytes, excluding the line ending.
 pub const MAX_LINE: usize = 4096;
 
+const MAX_NICK: usize = 20;
+
 /// A running chat server.
 pub struct ChatServer {
     addr: SocketAddr,
@@ -43,6 +45,7 @@ impl ChatServer {
             wake::shutdown(&client.stream, Shutdown::Both);
         }
         drop(state);
+
         // `accept` checks `stopped` whenever a client connects.
         drop(TcpStream::connect(self.addr));
         self.accepting.join().expect("accept does not panic");
@@ -56,6 +59,7 @@ fn accept(listener: TcpListener, room: &Arc<Room>) {
             match room.enter(&stream) {
                 Some((id, lines)) => drop(scope.spawn(move || serve(room, id, &stream, lines))),
                 None if room.state().stopped => break,
+                // The process is out of file descriptors, so drop only this connection.
                 None => {}
             }
         }
@@ -116,15 +120,18 @@ impl Room {
 /// Reads the next line, without its line ending. Returns `None` if there are no more lines and
 /// `Some(None)` if the line is too long.
 fn next_line(reader: &mut impl BufRead) -> io::Result<Option<Option<String>>> {
-    const LIMIT: usize = MAX_LINE + 2;
+    const LIMIT: usize = MAX_LINE + "\r\n".len();
     let mut line = Vec::new();
     let mut too_long = false;
+
     // An oversized line is read in chunks of this size, and only the last chunk is kept.
     while reader.take(LIMIT as u64).read_until(b'\n', &mut line)? == LIMIT && !line.ends_with(b"\n")
     {
         too_long = true;
         line.clear();
     }
+
+    // Without a line ending, the connection closed first, so the partial line is ignored.
     let Some(line) = line.strip_suffix(b"\n") else {
         return Ok(None);
     };
@@ -137,11 +144,13 @@ fn next_line(reader: &mut impl BufRead) -> io::Result<Option<Option<String>>> {
 
 /// Writes lines from an outbox until the channel closes, then closes the connection.
 fn write_lines(mut stream: &TcpStream, lines: Receiver<String>) {
+    // Only this thread blocks on the client's socket, so a slow client delays nobody else.
     for line in lines {
         if stream.write_all(line.as_bytes()).is_err() {
             break;
         }
     }
+    // This also wakes the reader thread.
     wake::shutdown(stream, Shutdown::Both);
 }
 
@@ -151,15 +160,16 @@ fn serve(room: &Room, id: u64, stream: &TcpStream, lines: Receiver<String>) {
         scope.spawn(|| write_lines(stream, lines));
         let mut reader = BufReader::new(stream);
         while let Ok(Some(line)) = next_line(&mut reader) {
+            // One lock covers the whole command, so all members see events in the same order.
             let mut state = room.state();
-            let goes_on = match line {
+            let keep_reading = match line {
                 Some(line) => state.obey(id, &line),
                 None => {
                     state.send(&[id], "ERR line too long");
                     true
                 }
             };
-            if !goes_on {
+            if !keep_reading {
                 break;
             }
         }
@@ -173,13 +183,11 @@ impl State {
     fn obey(&mut self, id: u64, line: &str) -> bool {
         let (command, rest) = line.split_once(' ').unwrap_or((line, ""));
         // Ignore a client that was disconnected, even if more of its lines were already read.
-        if self
-            .clients
-            .get(&id)
-            .is_none_or(|client| client.outbox.is_none())
-        {
+        let client = self.clients.get(&id);
+        if client.is_none_or(|client| client.outbox.is_none()) {
             return false;
         }
+
         match command {
             "PING" => self.send(&[id], &format!("PONG {rest}")),
             "NICK" => match self.check_nick(id, rest) {
@@ -193,7 +201,7 @@ impl State {
                         self.send(&self.others(id), &format!("JOIN {rest}"));
                     }
                 }
-                Err(why) => self.send(&[id], &format!("ERR {why}")),
+                Err(reason) => self.send(&[id], &format!("ERR {reason}")),
             },
             "SAY" => match self.nick(id) {
                 Some(nick) => self.send(&self.others(id), &format!("SAY {nick} {rest}")),
@@ -210,9 +218,9 @@ impl State {
     }
 
     fn check_nick(&self, id: u64, nick: &str) -> Result<(), &'static str> {
-        let good =
-            (1..=20).contains(&nick.len()) && nick.bytes().all(|b| b.is_ascii_alphanumeric());
-        if !good {
+        let is_valid =
+            (1..=MAX_NICK).contains(&nick.len()) && nick.bytes().all(|b| b.is_ascii_alphanumeric());
+        if !is_valid {
             return Err("bad nick");
         }
         if self.nick(id).is_some() {
@@ -230,14 +238,17 @@ impl State {
 
     /// Puts a line into the outboxes of the given clients. Clients whose outbox is full leave.
     fn send(&mut self, to: &[u64], line: &str) {
-        let fits = |id: &u64| {
+        // Never wait for room. Blocking with the lock held would stall every client.
+        let try_enqueue = |id: &u64| {
             let outbox = self
                 .clients
                 .get(id)
                 .and_then(|client| client.outbox.as_ref());
             outbox.is_none_or(|outbox| outbox.try_send(format!("{line}\n")).is_ok())
         };
-        let slow: Vec<u64> = to.iter().copied().filter(|id| !fits(id)).collect();
+        let slow: Vec<u64> = to.iter().copied().filter(|id| !try_enqueue(id)).collect();
+
+        // Remove slow clients only after everyone has the line, or their `LEAVE` would overtake it.
         for id in slow {
             if let Some(client) = self.clients.get(&id) {
                 wake::shutdown(&client.stream, Shutdown::Both);
@@ -262,7 +273,9 @@ impl State {
         let Some(client) = self.clients.get_mut(&id) else {
             return;
         };
+        // Dropping the sender lets the writer thread drain the outbox and exit.
         client.outbox = None;
+        // Taking the nick frees it, and ensures that `LEAVE` is sent only once.
         if let Some(nick) = client.nick.take() {
             self.send(&self.others(id), &format!("LEAVE {nick}"));
         }

@@ -21,6 +21,8 @@ pub struct Terminator {
 
 /// A record that contains the fatal alert unrecognized_name (112).
 const UNRECOGNIZED_NAME: [u8; 7] = [21, 3, 3, 0, 2, 2, 112];
+/// The most plaintext that one TLS record can hold.
+const BUFFER_LEN: usize = 16_384;
 
 impl Terminator {
     /// Creates a front end for the given sites.
@@ -43,14 +45,14 @@ impl Terminator {
     /// Returns the site that a ClientHello requests.
     fn site(&self, hello: &ClientHello) -> Option<&Site> {
         let name = hello.sni.as_deref()?;
-        self.sites
-            .iter()
-            .find(|site| site.name.eq_ignore_ascii_case(name))
+        let has_name = |site: &&Site| site.name.eq_ignore_ascii_case(name);
+        self.sites.iter().find(has_name)
     }
 }
 
 /// Reads until the ClientHello is complete. The returned `Peeked` replays the bytes that were read.
 fn read_hello(mut stream: TcpStream) -> io::Result<(Peeked, ClientHello)> {
+    // The ClientHello may arrive in several reads. Keep its bytes, because rustls needs them too.
     let mut ahead = Vec::new();
     let mut buf = [0; 4096];
     loop {
@@ -59,6 +61,7 @@ fn read_hello(mut stream: TcpStream) -> io::Result<(Peeked, ClientHello)> {
             let ahead = Cursor::new(ahead);
             return Ok((Peeked { ahead, stream }, hello));
         }
+
         match stream.read(&mut buf)? {
             0 => return Err(io::ErrorKind::UnexpectedEof.into()),
             n => ahead.extend_from_slice(&buf[..n]),
@@ -73,6 +76,7 @@ fn handshake(client: &mut Peeked, site: &Site) -> io::Result<ServerConnection> {
         // rustls sends the alert itself if the client's input is invalid.
         tls.complete_io(client)?;
     }
+
     // Session tickets may still be waiting to be sent.
     while tls.wants_write() {
         tls.write_tls(client)?;
@@ -99,24 +103,30 @@ fn upstream_from(
     mut client: Peeked,
     mut upstream: TcpStream,
 ) -> io::Result<()> {
-    let mut buf = [0; 16 << 10];
-    let mut plain = Vec::new();
+    let mut buf = [0; BUFFER_LEN];
+    let mut plaintext = Vec::new();
     loop {
-        let closed = plain_text(&mut tls.lock().expect("no thread panics"), &mut plain);
-        upstream.write_all(&plain)?;
-        plain.clear();
+        // Drain first, because data may have arrived with the last handshake message.
+        let closed = drain_plaintext(&mut tls.lock().expect("no thread panics"), &mut plaintext);
+        upstream.write_all(&plaintext)?;
+        plaintext.clear();
         if closed? {
+            // Half-close, so that the upstream can still send its response.
             return upstream.shutdown(Shutdown::Write);
         }
+
+        // Read without the lock, which the other direction needs. EOF without close_notify means
+        // that the data was truncated.
         let read = match client.read(&mut buf) {
             Ok(0) => Err(io::ErrorKind::UnexpectedEof.into()),
             read => read,
         };
         let fed = read.and_then(|n| {
             let mut tls = tls.lock().expect("no thread panics");
-            feed(&mut tls, &buf[..n], &mut plain, &client.stream)
+            feed(&mut tls, &buf[..n], &mut plaintext, &client.stream)
         });
         if let Err(error) = fed {
+            // A normal close would make the upstream treat partial data as complete.
             abort(upstream);
             return Err(error);
         }
@@ -128,7 +138,7 @@ fn upstream_from(
 fn feed(
     tls: &mut ServerConnection,
     mut bytes: &[u8],
-    plain: &mut Vec<u8>,
+    plaintext: &mut Vec<u8>,
     mut client: &TcpStream,
 ) -> io::Result<()> {
     while !bytes.is_empty() {
@@ -139,7 +149,7 @@ fn feed(
             tls.write_tls(&mut client)?;
         }
         processed.map_err(io::Error::other)?;
-        if plain_text(tls, plain)? {
+        if drain_plaintext(tls, plaintext)? {
             // rustls accepts no data after close_notify.
             break;
         }
@@ -149,8 +159,8 @@ fn feed(
 
 /// Drains the plaintext that rustls has buffered. Returns whether the client has closed its
 /// direction.
-fn plain_text(tls: &mut ServerConnection, plain: &mut Vec<u8>) -> io::Result<bool> {
-    match tls.reader().read_to_end(plain) {
+fn drain_plaintext(tls: &mut ServerConnection, plaintext: &mut Vec<u8>) -> io::Result<bool> {
+    match tls.reader().read_to_end(plaintext) {
         Ok(_) => Ok(true),
         Err(error) if error.kind() == io::ErrorKind::WouldBlock => Ok(false),
         Err(error) => Err(error),
@@ -163,12 +173,15 @@ fn downstream(
     mut upstream: TcpStream,
     mut client: TcpStream,
 ) -> io::Result<()> {
-    let mut buf = [0; 16 << 10];
+    let mut buf = [0; BUFFER_LEN];
     loop {
         let n = upstream.read(&mut buf).inspect_err(|_| {
             // Don't send close_notify, because the client's response is incomplete.
             wake::shutdown(&client, Shutdown::Both);
         })?;
+
+        // EOF from the upstream becomes close_notify, which tells the client that nothing is
+        // missing.
         let mut tls = tls.lock().expect("no thread panics");
         match n {
             0 => tls.send_close_notify(),
@@ -177,6 +190,8 @@ fn downstream(
         while tls.wants_write() {
             tls.write_tls(&mut client)?;
         }
+
+        // Half-close, because the client may still be sending.
         if n == 0 {
             return client.shutdown(Shutdown::Write);
         }

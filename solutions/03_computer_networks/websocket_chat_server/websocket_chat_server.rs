@@ -19,6 +19,12 @@ pub const HISTORY: usize = 20;
 /// The maximum message size, in bytes.
 pub const MAX_MESSAGE: usize = 4096;
 
+const MAX_MISSED_PINGS: u64 = 2;
+
+// Close codes (RFC 6455, section 7.4.1).
+const GOING_AWAY: u16 = 1001;
+const UNSUPPORTED_DATA: u16 = 1003;
+
 /// The server's settings.
 #[derive(Clone, Debug)]
 pub struct Config {
@@ -86,15 +92,18 @@ impl ChatServer {
     pub fn tick(&self) {
         let mut state = self.shared.state();
         state.ticks += 1;
-        let now = state.ticks;
-        let (alive, gone): (Vec<u64>, Vec<u64>) = state
-            .clients
-            .keys()
-            .partition(|&id| state.clients[id].answered + 2 >= now);
-        for id in gone {
+        let tick = state.ticks;
+
+        // A client whose network has dropped sends nothing, not even a close, so only pongs prove
+        // that it is still there.
+        let is_alive = |id: &u64| state.clients[id].answered + MAX_MISSED_PINGS >= tick;
+        let (alive, unresponsive): (Vec<u64>, Vec<u64>) =
+            state.clients.keys().copied().partition(is_alive);
+        for id in unresponsive {
             state.cut(id);
         }
-        state.send(&alive, &frame(ws::PING, now.to_string().as_bytes()));
+
+        state.send(&alive, &frame(ws::PING, tick.to_string().as_bytes()));
     }
 
     /// Shuts the server down as described in rule 6.
@@ -103,11 +112,12 @@ impl ChatServer {
         state.stopped = true;
         let all: Vec<u64> = state.clients.keys().copied().collect();
         for id in all {
-            state.leave(id, Some(close(1001, "going away")));
+            state.leave(id, Some(close(GOING_AWAY, "going away")));
             // The client's thread is blocked in a read. This wakes it, and writes still work.
             wake::shutdown(&state.clients[&id].stream, Shutdown::Read);
         }
         drop(state);
+
         // `accept` only checks `stopped` when a connection arrives.
         drop(TcpStream::connect(self.addr));
         self.accepting.join().expect("accept does not panic");
@@ -235,13 +245,16 @@ fn write_frames(mut stream: &TcpStream, start: Vec<u8>, frames: Receiver<Vec<u8>
 
 /// Returns the response to a handshake: `Ok` for a 101, `Err` for a rejection.
 fn admit(head: &Head, config: &Config) -> Result<Response, Response> {
-    let foreign = |origin: &str| !config.origins.iter().any(|known| known == origin);
-    if head.values("origin").any(foreign) {
+    // Browsers let any page open a WebSocket with the user's cookies, so the server has to check
+    // the origin (cross-site WebSocket hijacking).
+    let is_foreign = |origin: &str| !config.origins.iter().any(|allowed| allowed == origin);
+    if head.values("origin").any(is_foreign) {
         return Err(Response {
             status: 403,
             headers: Vec::new(),
         });
     }
+
     ws::upgrade(head, &[])
 }
 
@@ -254,16 +267,18 @@ fn session(shared: &Shared, id: u64, mut stream: &TcpStream, rest: Vec<u8>) -> O
     loop {
         match reader.next() {
             Ok(Some(Incoming::Text(text))) => shared.state().obey(id, &text),
-            Ok(Some(Incoming::Binary(_))) => return Some(close(1003, "text only")),
+            Ok(Some(Incoming::Binary(_))) => return Some(close(UNSUPPORTED_DATA, "text only")),
             Ok(Some(Incoming::Ping(payload))) => {
                 shared.state().send(&[id], &frame(ws::PONG, &payload));
             }
             Ok(Some(Incoming::Pong(payload))) => shared.state().answered(id, &payload),
+            // The reply to a close frame echoes its payload.
             Ok(Some(Incoming::Close(None))) => return Some(Vec::new()),
             Ok(Some(Incoming::Close(Some((code, reason))))) => return Some(close(code, &reason)),
             Err(CloseCode(code)) => return Some(close(code, "")),
             Ok(None) => match stream.read(&mut buffer) {
                 Ok(n @ 1..) => reader.feed(&buffer[..n]),
+                // The connection has ended, so there is nobody to send a close frame to.
                 _ => return None,
             },
         }
@@ -293,11 +308,14 @@ impl State {
         let Some(client) = self.clients.get_mut(&id) else {
             return;
         };
+        // The client has been dropped, but some of its messages were already read.
         if client.outbox.is_none() {
             return;
         }
+
         match (command, client.room.clone()) {
             ("join", _) if !rest.is_empty() => {
+                // Joining and reading the history share one lock, so no line is missed or repeated.
                 client.room = Some(rest.to_string());
                 for line in self.rooms.get(rest).cloned().unwrap_or_default() {
                     self.tell(id, &line);
@@ -308,6 +326,7 @@ impl State {
             ("say", Some(room)) => {
                 let line = format!("said {} {rest}", client.name);
                 self.send(&self.members(&room), &frame(ws::TEXT, line.as_bytes()));
+
                 let history = self.rooms.entry(room).or_default();
                 history.push_back(line);
                 if history.len() > HISTORY {
@@ -321,8 +340,8 @@ impl State {
                     .map(|id| self.clients[id].name.as_str())
                     .collect();
                 names.sort_unstable();
-                let answer = format!("who {}", names.join(" "));
-                self.tell(id, &answer);
+                let response = format!("who {}", names.join(" "));
+                self.tell(id, &response);
             }
             _ => self.tell(id, "error unknown command"),
         }
@@ -330,9 +349,11 @@ impl State {
 
     /// Records a client's pong.
     fn answered(&mut self, id: u64, payload: &[u8]) {
-        let number = std::str::from_utf8(payload)
-            .ok()
-            .and_then(|text| text.parse().ok().filter(|n: &u64| n.to_string() == text));
+        // The payload must match byte for byte, but `parse` alone would accept `+1` and `01`.
+        let text = String::from_utf8_lossy(payload);
+        let number = text.parse().ok().filter(|n: &u64| n.to_string() == text);
+
+        // Ignore a pong for a ping that wasn't sent yet, and don't let a late one move us back.
         if let (Some(client), Some(number)) = (self.clients.get_mut(&id), number)
             && number <= self.ticks
         {
@@ -358,6 +379,8 @@ impl State {
     /// full.
     fn send(&mut self, to: &[u64], bytes: &[u8]) {
         for id in to {
+            // Never wait for room, because the lock is held. Skipping the frame would leave a gap,
+            // so a slow client is dropped instead.
             let client = self.clients.get(id);
             if let Some(outbox) = client.and_then(|client| client.outbox.as_ref())
                 && outbox.try_send(bytes.to_vec()).is_err()

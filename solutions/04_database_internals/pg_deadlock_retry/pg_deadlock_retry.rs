@@ -13,6 +13,8 @@ pub enum Failure {
     Database(postgres::Error),
 }
 
+/// Only these errors mean that the transaction was rolled back and may succeed next time. After a
+/// lost connection, it may have committed, and a retry would apply it twice.
 fn is_retryable(error: &postgres::Error) -> bool {
     let retryable = [
         SqlState::T_R_DEADLOCK_DETECTED,
@@ -21,13 +23,19 @@ fn is_retryable(error: &postgres::Error) -> bool {
     error.code().is_some_and(|code| retryable.contains(code))
 }
 
+/// Runs `work` in one transaction. The connection goes back to the pool when this function returns,
+/// so the caller doesn't hold it during the backoff.
 fn attempt<T>(
     pool: &Pool,
     work: &mut impl FnMut(&mut Transaction) -> Result<T, postgres::Error>,
 ) -> Result<T, Failure> {
     let mut client = pool.get().map_err(Failure::Pool)?;
     let mut tx = client.transaction().map_err(Failure::Database)?;
+
+    // An early return drops `tx`, which rolls the transaction back.
     let value = work(&mut tx).map_err(Failure::Database)?;
+
+    // A serialization failure can be reported as late as the commit.
     tx.commit().map_err(Failure::Database)?;
     Ok(value)
 }
@@ -44,6 +52,8 @@ pub fn transact<T>(
             result => return result,
         }
     }
+
+    // No backoff follows the last attempt.
     attempt(pool, &mut work)
 }
 
@@ -53,8 +63,11 @@ pub fn transfer(
     to: i64,
     amount: i64,
 ) -> Result<(), postgres::Error> {
+    // Each update locks its row. If every transfer locks the lower account ID first, no two can
+    // wait for each other.
     let mut changes = [(from, -amount), (to, amount)];
     changes.sort();
+
     for (account, change) in changes {
         tx.execute(
             "UPDATE accounts SET balance = balance + $2 WHERE id = $1",

@@ -24,6 +24,8 @@ pub enum Outcome {
     PermanentFailure,
 }
 
+/// Returns the arguments that dead-letter to `queue`. The default exchange, whose name is empty,
+/// routes a message to the queue that its routing key names.
 fn dead_letter_to(queue: &str) -> FieldTable {
     let mut arguments = FieldTable::default();
     arguments.insert(
@@ -46,20 +48,23 @@ fn rejections(delivery: &Delivery, queue: &str) -> Option<i64> {
         .inner()
         .get("x-death")?
         .as_array()?;
-    let has = |death: &FieldTable, key: &str, value: &str| {
+
+    // The broker keeps one entry for each pair of queue and reason, so match both.
+    let has_field = |death: &FieldTable, key: &str, value: &str| {
         death.inner().get(key) == Some(&AMQPValue::LongString(value.into()))
     };
     let mut deaths = deaths
         .as_slice()
         .iter()
         .filter_map(AMQPValue::as_field_table);
-    let death =
-        deaths.find(|death| has(death, "queue", queue) && has(death, "reason", "rejected"))?;
+    let death = deaths
+        .find(|death| has_field(death, "queue", queue) && has_field(death, "reason", "rejected"))?;
     death.inner().get("count")?.as_long_long_int()
 }
 
 /// Publishes a copy of the message, and returns whether `queue` has accepted it.
 async fn park(channel: &Channel, queue: &str, delivery: &Delivery) -> Result<bool> {
+    // Without `mandatory`, the broker would confirm a message that no queue received.
     let options = BasicPublishOptions {
         mandatory: true,
         ..Default::default()
@@ -68,10 +73,13 @@ async fn park(channel: &Channel, queue: &str, delivery: &Delivery) -> Result<boo
     let confirm = channel
         .basic_publish("".into(), queue.into(), options, &delivery.data, properties)
         .await?;
+
+    // An ack that carries a returned message means that the queue doesn't exist.
     Ok(matches!(confirm.await?, Confirmation::Ack(None)))
 }
 
 pub async fn declare(channel: &Channel, queues: &Queues, delay_ms: i32) -> Result<()> {
+    // Nobody consumes from `retry`. Messages wait there until they expire, which is the delay.
     let mut delayed = dead_letter_to(&queues.work);
     delayed.insert("x-message-ttl".into(), AMQPValue::LongInt(delay_ms));
     for (queue, arguments) in [
@@ -91,6 +99,7 @@ pub async fn declare(channel: &Channel, queues: &Queues, delay_ms: i32) -> Resul
 }
 
 pub async fn consume(channel: &Channel, queues: &Queues) -> Result<Consumer> {
+    // `park` needs publisher confirms on this channel.
     channel.confirm_select(Default::default()).await?;
     channel.basic_qos(PREFETCH, Default::default()).await?;
     channel
@@ -110,16 +119,19 @@ pub async fn settle(
     outcome: Outcome,
 ) -> Result<()> {
     let attempt = 1 + rejections(delivery, &queues.work).unwrap_or(0);
-    let finished = match outcome {
+    let should_ack = match outcome {
         Outcome::Processed => true,
         Outcome::TransientFailure if attempt < MAX_ATTEMPTS => false,
         Outcome::TransientFailure | Outcome::PermanentFailure => {
+            // If parking fails, the message goes through `retry` again instead of being lost.
             park(channel, &queues.parked, delivery).await?
         }
     };
-    if finished {
+
+    if should_ack {
         delivery.ack(Default::default()).await?;
     } else {
+        // A requeued message would come back immediately. This one is dead-lettered to `retry`.
         delivery
             .reject(BasicRejectOptions { requeue: false })
             .await?;

@@ -5,6 +5,8 @@ use lapin::{
 };
 
 pub const BILLING_LIMIT: i32 = 3;
+/// The delivery mode that makes a durable queue write the message to disk.
+const PERSISTENT: u8 = 2;
 
 #[derive(Clone, Debug)]
 pub struct Names {
@@ -42,12 +44,16 @@ pub async fn declare(channel: &Channel, names: &Names) -> Result<()> {
         )
         .await?;
 
+    // By default, a full queue silently drops its oldest message. With `reject-publish`, the
+    // publisher gets a nack instead.
     let mut bounded = FieldTable::default();
     bounded.insert("x-max-length".into(), AMQPValue::LongInt(BILLING_LIMIT));
     bounded.insert(
         "x-overflow".into(),
         AMQPValue::LongString("reject-publish".into()),
     );
+
+    // In a binding, `#` matches any number of words, and `*` matches exactly one.
     for (queue, pattern, arguments) in [
         (names.audit.as_str(), "order.#", FieldTable::default()),
         (names.billing.as_str(), "order.*.paid", bounded),
@@ -90,15 +96,18 @@ impl<'a> Publisher<'a> {
     }
 
     pub async fn publish(&mut self, exchange: &str, event: Event<'_>) -> Result<Outcome> {
+        // After a channel error, such as a missing exchange, the broker closes the channel.
         if !self.channel.status().connected() {
             self.channel = confirm_channel(self.connection).await?;
         }
+
+        // Without `mandatory`, the broker would drop an unroutable message and still confirm it.
         let options = BasicPublishOptions {
             mandatory: true,
             ..Default::default()
         };
         let properties = BasicProperties::default()
-            .with_delivery_mode(2)
+            .with_delivery_mode(PERSISTENT)
             .with_message_id(event.id.into());
         let confirm = self
             .channel
@@ -110,8 +119,10 @@ impl<'a> Publisher<'a> {
                 properties,
             )
             .await?;
+
         Ok(match confirm.await? {
             Confirmation::Ack(None) => Outcome::Confirmed,
+            // The broker returns an unroutable message first, and then acknowledges it.
             Confirmation::Ack(Some(_)) => Outcome::Unroutable,
             Confirmation::Nack(_) => Outcome::Rejected,
             Confirmation::NotRequested => unreachable!("the channel is in confirm mode"),

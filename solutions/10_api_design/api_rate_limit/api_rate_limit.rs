@@ -35,7 +35,9 @@ impl Bucket {
     pub fn take(&mut self, now: Duration) -> Result<u32, Duration> {
         let interval = self.plan.interval;
         self.credit = self.credit_at(now);
+        // Never move backward, or the same period would earn tokens twice.
         self.updated = self.updated.max(now);
+
         if self.credit < interval {
             return Err(interval - self.credit);
         }
@@ -79,6 +81,7 @@ pub struct Limiter {
 }
 
 fn identify(config: &Config, peer: IpAddr, headers: &HeaderMap) -> (Client, Plan) {
+    // Only a known key counts. Otherwise, a client could get a new bucket by making up a key.
     if let Some(key) = headers
         .get("x-api-key")
         .and_then(|key| str::from_utf8(key.as_bytes()).ok())
@@ -86,12 +89,16 @@ fn identify(config: &Config, peer: IpAddr, headers: &HeaderMap) -> (Client, Plan
     {
         return (Client::Key(key.to_string()), plan);
     }
-    let address = forwarded(headers)
-        .filter(|_| peer == config.proxy)
-        .unwrap_or(peer);
+
+    // Anyone can send `X-Forwarded-For`, so trust it only if it comes from our proxy.
+    let address = match forwarded(headers) {
+        Some(address) if peer == config.proxy => address,
+        _ => peer,
+    };
     (Client::Address(address), config.anonymous)
 }
 
+/// Returns the last address in `X-Forwarded-For`, which is the one that the proxy added.
 fn forwarded(headers: &HeaderMap) -> Option<IpAddr> {
     let header = headers.get_all("x-forwarded-for").iter().next_back()?;
     // The earlier entries come from the client and may not even be valid UTF-8.
@@ -99,6 +106,7 @@ fn forwarded(headers: &HeaderMap) -> Option<IpAddr> {
     entries.rsplit(',').next()?.trim().parse().ok()
 }
 
+/// Rounds up, so that a client that waits this long isn't rejected again.
 fn seconds(time: Duration) -> HeaderValue {
     (time.as_secs() + u64::from(time.subsec_nanos() > 0)).into()
 }
@@ -111,12 +119,16 @@ async fn rate_limit(
     next: Next,
 ) -> Response {
     let (client, plan) = identify(&limiter.config, peer.ip(), request.headers());
-    let (now, room) = (limiter.time.now(), limiter.config.max_clients);
+    let (now, max_clients) = (limiter.time.now(), limiter.config.max_clients);
+
+    // The lock is released at the end of this block, before the handler runs.
     let (taken, reset) = {
         let mut buckets = limiter.buckets.lock().unwrap();
-        if buckets.len() >= room && !buckets.contains_key(&client) {
+        if buckets.len() >= max_clients && !buckets.contains_key(&client) {
+            // A full bucket is the same as a new one, so evicting it gives its client nothing
+            // extra.
             buckets.retain(|_, bucket| !bucket.until_full(now).is_zero());
-            if buckets.len() >= room {
+            if buckets.len() >= max_clients {
                 return StatusCode::SERVICE_UNAVAILABLE.into_response();
             }
         }
@@ -125,6 +137,7 @@ async fn rate_limit(
             .or_insert_with(|| Bucket::new(plan, now));
         (bucket.take(now), bucket.until_full(now))
     };
+
     let mut response = match taken {
         Ok(_) => next.run(request).await,
         Err(wait) => (
@@ -133,6 +146,7 @@ async fn rate_limit(
         )
             .into_response(),
     };
+
     let headers = response.headers_mut();
     headers.insert("ratelimit-limit", plan.burst.into());
     headers.insert("ratelimit-remaining", taken.unwrap_or(0).into());

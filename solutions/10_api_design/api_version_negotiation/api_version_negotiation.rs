@@ -9,11 +9,14 @@ const DEPRECATION: &str = "@1767225600";
 const SUNSET: &str = "Thu, 01 Jul 2027 00:00:00 GMT";
 const LINK: &str = "</docs/migrate-to-v2>; rel=\"deprecation\"";
 
+/// Returns the digits of a first path segment such as `v2`.
 fn path_version(path: &str) -> Option<&str> {
     let digits = path.split('/').nth(1)?.strip_prefix('v')?;
-    (!digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(digits)
+    let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+    is_number.then_some(digits)
 }
 
+/// Returns the `q` value that an `Accept` header gives to a version, or 0 if no range matches it.
 fn weight(accept: &str, version: Version) -> f64 {
     let weight_of = |wanted: &str| {
         accept.split(',').find_map(|range| {
@@ -25,6 +28,8 @@ fn weight(accept: &str, version: Version) -> f64 {
             Some(q.unwrap_or(1.0))
         })
     };
+
+    // The most specific range decides, even if a wildcard has a higher weight.
     [version.media_type(), "application/*", "*/*"]
         .into_iter()
         .find_map(weight_of)
@@ -36,11 +41,14 @@ pub fn negotiate(path: &str, accept: Option<&str>) -> Option<Version> {
     match path_version(path) {
         Some("1") => return Some(Version::V1),
         Some("2") => return Some(Version::V2),
+        // Guessing a version could send the client a format that it can't parse.
         Some(_) => return None,
         None => {}
     }
+
     let accept = accept.unwrap_or("*/*").to_ascii_lowercase();
     let (v1, v2) = (weight(&accept, Version::V1), weight(&accept, Version::V2));
+    // A tie goes to version 1, so that old clients that send `*/*` keep working.
     if v2 > v1 {
         Some(Version::V2)
     } else {
@@ -54,6 +62,7 @@ pub fn to_v1(order: &Order) -> OrderV1 {
         family => format!("{} {family}", order.given_name),
     };
     let status = match order.status {
+        // Version 1 clients don't know `Backordered`, and might fail to parse it.
         Status::Open | Status::Backordered => Status::Open,
         Status::Shipped => Status::Shipped,
     };
@@ -65,6 +74,8 @@ pub fn to_v1(order: &Order) -> OrderV1 {
 }
 
 pub fn apply_v1(order: &mut Order, body: OrderV1) {
+    // Version 1 is a lossy view, so apply only what the client changed. Writing everything back
+    // would split the name differently, or turn a backordered order into an open one.
     let current = to_v1(order);
     if body.name != current.name {
         let (given, family) = body.name.rsplit_once(' ').unwrap_or((&body.name, ""));
@@ -78,9 +89,11 @@ pub fn apply_v1(order: &mut Order, body: OrderV1) {
 
 /// `version` is the result of `negotiate`.
 pub fn add_headers(headers: &mut HeaderMap, path: &str, version: Option<Version>) {
+    // Without `Vary`, a shared cache could serve one version to a client of the other.
     if path_version(path).is_none() {
         headers.append("vary", HeaderValue::from_static("Accept"));
     }
+
     if version == Some(Version::V1) {
         headers.insert("deprecation", HeaderValue::from_static(DEPRECATION));
         headers.insert("sunset", HeaderValue::from_static(SUNSET));

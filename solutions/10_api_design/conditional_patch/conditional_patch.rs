@@ -59,12 +59,16 @@ pub fn parse_condition(value: &str) -> Option<Condition> {
     if value.trim() == "*" {
         return Some(Condition::Any);
     }
-    let (mut rest, mut tags) = (value, Vec::new());
+
+    // An ETag may contain commas, so scan the list instead of splitting it.
+    let mut rest = value;
+    let mut tags = Vec::new();
     loop {
         rest = rest.trim_start_matches([' ', '\t', ',']);
         if rest.is_empty() {
             return (!tags.is_empty()).then_some(Condition::Tags(tags));
         }
+
         let weak = rest.starts_with("W/");
         let quoted = rest.strip_prefix("W/").unwrap_or(rest);
         let (opaque, after) = quoted.strip_prefix('"')?.split_once('"')?;
@@ -72,6 +76,7 @@ pub fn parse_condition(value: &str) -> Option<Condition> {
             weak,
             opaque: opaque.into(),
         });
+
         rest = after.trim_start_matches([' ', '\t']);
         if !rest.is_empty() && !rest.starts_with(',') {
             return None;
@@ -84,29 +89,42 @@ pub fn merge_patch(target: &mut Value, patch: &Value) {
         *target = patch.clone();
         return;
     };
+
     if !target.is_object() {
         *target = json!({});
     }
     let members = target.as_object_mut().unwrap();
     for (name, change) in changes {
+        // In a merge patch, null means removal, so a patch can't set a member to null.
         if change.is_null() {
             members.remove(name);
         } else {
+            // Recurse even for a new member, so that the nulls inside it are removed too.
             merge_patch(members.entry(name).or_insert(Value::Null), change);
         }
     }
 }
 
+/// How ETags are compared (RFC 9110, section 8.8.3.2).
+#[derive(PartialEq)]
+enum Comparison {
+    /// A weak ETag never matches.
+    Strong,
+    /// `W/` is ignored.
+    Weak,
+}
+
 impl Condition {
-    fn matches(&self, document: Option<&Document>, allow_weak: bool) -> bool {
+    fn matches(&self, document: Option<&Document>, comparison: Comparison) -> bool {
         let Some(document) = document else {
             return false;
         };
         match self {
             Self::Any => true,
-            Self::Tags(tags) => tags
-                .iter()
-                .any(|tag| (allow_weak || !tag.weak) && tag.opaque == document.opaque_tag()),
+            Self::Tags(tags) => tags.iter().any(|tag| {
+                let is_comparable = comparison == Comparison::Weak || !tag.weak;
+                is_comparable && tag.opaque == document.opaque_tag()
+            }),
         }
     }
 }
@@ -116,17 +134,22 @@ fn evaluate(request: &Request<Value>, document: Option<&Document>) -> Result<(),
     if document.is_none() && request.method() != Method::PUT {
         return Err(404);
     }
+
     let condition = |name| header(request, name).map(|value| parse_condition(&value).ok_or(400u16));
     let if_match = condition("if-match").transpose()?;
     let if_none_match = condition("if-none-match").transpose()?;
+
+    // A write without a precondition could overwrite a change that the client hasn't seen.
     let is_write = request.method() != Method::GET;
     if is_write && if_match.is_none() && if_none_match != Some(Condition::Any) {
         return Err(428);
     }
-    if if_match.is_some_and(|condition| !condition.matches(document, false)) {
+
+    // A write needs the exact version, whereas a cached copy only has to be equivalent.
+    if if_match.is_some_and(|condition| !condition.matches(document, Comparison::Strong)) {
         return Err(412);
     }
-    if if_none_match.is_some_and(|condition| condition.matches(document, true)) {
+    if if_none_match.is_some_and(|condition| condition.matches(document, Comparison::Weak)) {
         return Err(if is_write { 412 } else { 304 });
     }
     Ok(())
@@ -134,8 +157,11 @@ fn evaluate(request: &Request<Value>, document: Option<&Document>) -> Result<(),
 
 /// The method is GET, PUT or PATCH.
 pub fn handle(store: &dyn Store, request: &Request<Value>) -> Response<Option<Value>> {
+    // Hold one lock from the check to the write, or two clients with the same ETag could both
+    // succeed.
     let mut slot = store.lock();
     match evaluate(request, slot.as_ref()) {
+        // Not Modified has the ETag, but no body.
         Err(304) => return response(304, slot.as_ref()).map(|_| None),
         Err(status) => return response(status, None),
         Ok(()) => {}
@@ -143,6 +169,7 @@ pub fn handle(store: &dyn Store, request: &Request<Value>) -> Response<Option<Va
     if request.method() == Method::GET {
         return response(200, slot.as_ref());
     }
+
     let status = if slot.is_some() { 200 } else { 201 };
     let document = slot.get_or_insert(Document {
         version: 0,

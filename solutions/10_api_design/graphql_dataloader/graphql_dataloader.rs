@@ -8,6 +8,8 @@ use tokio::sync::oneshot;
 
 pub type Loaded = Result<Option<Row>, String>;
 
+const MAX_BATCH: usize = 100;
+
 /// Clones share the same queue and cache.
 #[derive(Clone)]
 pub struct Loader {
@@ -18,7 +20,9 @@ pub struct Loader {
 
 #[derive(Default)]
 struct State {
+    /// The keys of the open batch.
     queue: Vec<Key>,
+    /// The callers that are waiting for each key that is queued or being fetched.
     loading: HashMap<Key, Vec<oneshot::Sender<Loaded>>>,
     cache: HashMap<Key, Loaded>,
 }
@@ -40,7 +44,10 @@ impl Loader {
             if let Some(loaded) = state.cache.get(&key) {
                 return loaded.clone();
             }
+
             if !state.loading.contains_key(&key) {
+                // The first key opens a batch. It runs in its own task, so canceling this caller
+                // doesn't affect the others.
                 if state.queue.is_empty() {
                     tokio::spawn(self.clone().dispatch());
                 }
@@ -55,16 +62,19 @@ impl Loader {
         self.state.lock().unwrap().cache.remove(&key);
     }
 
+    /// Waits until no more keys arrive, and then fetches the queued keys.
     async fn dispatch(self) {
-        let mut seen = 0;
+        let mut previous_len = 0;
         let queue = loop {
+            // Yielding lets the other resolvers add their keys, without the latency of a timer.
             tokio::task::yield_now().await;
             let mut state = self.state.lock().unwrap();
-            if state.queue.len() == seen {
+            if state.queue.len() == previous_len {
                 break std::mem::take(&mut state.queue);
             }
-            seen = state.queue.len();
+            previous_len = state.queue.len();
         };
+
         for keys in queue.chunks(self.max_batch) {
             tokio::spawn(self.clone().run_batch(keys.to_vec()));
         }
@@ -72,7 +82,9 @@ impl Loader {
 
     async fn run_batch(self, keys: Vec<Key>) {
         let result = (self.fetch)(keys.clone()).await;
+        // Match rows by key, because they come in any order and some may be missing.
         let mut rows = result.map(HashMap::<_, _>::from_iter);
+
         let mut state = self.state.lock().unwrap();
         for key in keys {
             let loaded = match &mut rows {
@@ -83,6 +95,7 @@ impl Loader {
                 // The caller may have been canceled.
                 let _ = sender.send(loaded.clone());
             }
+            // Don't cache errors, so that the next load tries again.
             if loaded.is_ok() {
                 state.cache.insert(key, loaded);
             }
@@ -103,7 +116,8 @@ impl Server {
 
     /// Use a `max_batch` of 100. `Request::new(query).data(value)` puts a value in the context.
     pub async fn execute(&self, user: &str, query: &str) -> Response {
-        let loader = Loader::new((self.database)(user), 100);
+        // A shared loader's cache could show one user the rows that were loaded for another.
+        let loader = Loader::new((self.database)(user), MAX_BATCH);
         self.schema.execute(Request::new(query).data(loader)).await
     }
 }

@@ -10,11 +10,16 @@ use shop::{Row, Shop};
 
 pub type ShopSchema = Schema<Query, Mutation, EmptySubscription>;
 
+const MAX_DEPTH: usize = 8;
+const MAX_COMPLEXITY: usize = 200;
+const MAX_PAGE_SIZE: i32 = 50;
+
 pub fn schema(shop: Arc<Shop>) -> ShopSchema {
+    // Clients write their own queries, so limit what one can cost before any resolver runs.
     Schema::build(Query, Mutation, EmptySubscription)
         .data(shop)
-        .limit_depth(8)
-        .limit_complexity(200)
+        .limit_depth(MAX_DEPTH)
+        .limit_complexity(MAX_COMPLEXITY)
         .finish()
 }
 
@@ -32,6 +37,7 @@ fn row_number(id: &str) -> Option<u32> {
 }
 
 fn find(shop: &Shop, id: &str) -> Option<Book> {
+    // `book_07` parses as row 7 too, so accept only the book's exact ID.
     shop.book(row_number(id)?)
         .filter(|row| public_id(row) == id)
         .map(Book)
@@ -49,8 +55,10 @@ impl Book {
         &self.0.title
     }
 
+    // The `Option` makes the field nullable, so an error doesn't discard the whole book.
     async fn author(&self, ctx: &Context<'_>) -> Option<Result<String>> {
         let name = shop(ctx).author(self.0.author_id);
+        // The database's own message could reveal internal details.
         Some(name.map_err(|_| Error::new("author unavailable")))
     }
 
@@ -86,23 +94,31 @@ impl Query {
         find(shop(ctx), &id)
     }
 
-    #[graphql(complexity = "first.clamp(0, 201) as usize * child_complexity")]
+    // Clamp `first`, which isn't validated yet, so that the product can't overflow. Any value above
+    // `MAX_COMPLEXITY` is rejected anyway.
+    #[graphql(complexity = "first.clamp(0, MAX_COMPLEXITY as i32 + 1) as usize * child_complexity")]
     async fn books(
         &self,
         ctx: &Context<'_>,
         first: i32,
         after: Option<String>,
     ) -> Result<BookConnection> {
-        if !(1..=50).contains(&first) {
+        if !(1..=MAX_PAGE_SIZE).contains(&first) {
             return Err(Error::new("first must be 1 to 50"));
         }
+
+        // The cursor is a book's ID. Unlike an offset, it keeps its place when books are added or
+        // removed.
         let after = match after {
             Some(cursor) => row_number(&cursor).ok_or("this is not a cursor")?,
             None => 0,
         };
+
+        // Fetch one extra row to find out whether there is another page.
         let mut rows = shop(ctx).books_after(after, first as usize + 1);
         let has_next_page = rows.len() > first as usize;
         rows.truncate(first as usize);
+
         let mut edges = Vec::new();
         for row in rows {
             edges.push(BookEdge {
@@ -157,16 +173,18 @@ pub struct Mutation;
 #[Object]
 impl Mutation {
     async fn add_review(&self, ctx: &Context<'_>, input: ReviewInput) -> Result<ReviewResult> {
-        let refuse = |reason| Ok(ReviewResult::Refusal(Refusal { reason }));
+        // An expected failure is part of the schema, so that clients can handle it by its type.
+        let reject = |reason| Ok(ReviewResult::Refusal(Refusal { reason }));
         let Some(book) = find(shop(ctx), &input.book_id) else {
-            return refuse(Reason::NoSuchBook);
+            return reject(Reason::NoSuchBook);
         };
+
         let stars = input.stars;
         if !(1..=5).contains(&stars) {
-            return refuse(Reason::BadStars);
+            return reject(Reason::BadStars);
         }
         if !shop(ctx).add_review(book.0.number, &input.reader, stars) {
-            return refuse(Reason::AlreadyReviewed);
+            return reject(Reason::AlreadyReviewed);
         }
         Ok(ReviewResult::Review(Review { stars, book }))
     }

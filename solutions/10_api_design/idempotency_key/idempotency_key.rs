@@ -34,6 +34,7 @@ struct Table {
 type Slot = (String, Vec<u8>);
 
 struct Entry {
+    /// A hash of the request, which detects a key that is reused for a different one.
     fingerprint: [u8; 32],
     /// The response and its expiration time, or `None` while the handler is running.
     done: Option<(Stored, Duration)>,
@@ -55,6 +56,7 @@ impl Drop for Reservation<'_> {
         {
             entry.done = Some((response, self.keys.time.now() + KEEP));
         } else {
+            // There is nothing to replay, so release the key for a retry.
             entries.remove(&self.slot);
         }
     }
@@ -63,18 +65,21 @@ impl Drop for Reservation<'_> {
 impl Keys {
     /// Returns the response for a known key. Otherwise, marks the key as in progress under the same
     /// lock.
-    fn answer_or_enter(&self, slot: &Slot, fingerprint: [u8; 32]) -> Option<Response> {
+    fn replay_or_reserve(&self, slot: &Slot, fingerprint: [u8; 32]) -> Option<Response> {
         let entries = &mut self.table.lock().unwrap().entries;
         if let Some(entry) = entries.get(slot) {
             match &entry.done {
-                Some((_, until)) if self.time.now() >= *until => {}
+                // An expired entry is replaced below.
+                Some((_, expires_at)) if self.time.now() >= *expires_at => {}
                 _ if entry.fingerprint != fingerprint => {
                     return Some(StatusCode::UNPROCESSABLE_ENTITY.into_response());
                 }
                 Some((response, _)) => return Some(response.clone().into_response()),
+                // The first request is still running.
                 None => return Some(StatusCode::CONFLICT.into_response()),
             }
         }
+
         entries.insert(
             slot.clone(),
             Entry {
@@ -90,27 +95,29 @@ async fn idempotency(State(keys): State<Arc<Keys>>, request: Request, next: Next
     if !matches!(*request.method(), Method::POST | Method::PATCH) {
         return next.run(request).await;
     }
+
     let (head, body) = request.into_parts();
-    let Some(key) = head
-        .headers
-        .get("idempotency-key")
-        .filter(|key| !key.is_empty())
-    else {
+    let key = head.headers.get("idempotency-key");
+    let Some(key) = key.filter(|key| !key.is_empty()) else {
         return StatusCode::BAD_REQUEST.into_response();
     };
+    // Scope keys to the caller, so that nobody can replay another user's response.
     let Caller(caller) = head.extensions.get().expect("the caller is known");
     let slot = (caller.clone(), key.as_bytes().to_vec());
+
     let Some(body) = read_all(body).await else {
         return StatusCode::PAYLOAD_TOO_LARGE.into_response();
     };
-    let line = format!("{} {}\n", head.method, head.uri);
+    let request_line = format!("{} {}\n", head.method, head.uri);
     let fingerprint = Sha256::new()
-        .chain_update(line)
+        .chain_update(request_line)
         .chain_update(&body)
         .finalize();
-    if let Some(answer) = keys.answer_or_enter(&slot, fingerprint.into()) {
-        return answer;
+
+    if let Some(response) = keys.replay_or_reserve(&slot, fingerprint.into()) {
+        return response;
     }
+    // The guard also runs if the handler panics or the client disconnects.
     let mut reservation = Reservation {
         keys: &keys,
         slot,
@@ -122,8 +129,10 @@ async fn idempotency(State(keys): State<Arc<Keys>>, request: Request, next: Next
     let Some(body) = read_all(body).await else {
         return StatusCode::INTERNAL_SERVER_ERROR.into_response();
     };
+
+    // A server error may be temporary, so it isn't stored, and a retry runs the handler again.
     let response = (head.status, head.headers, body);
-    if head.status.as_u16() < 500 {
+    if head.status < StatusCode::INTERNAL_SERVER_ERROR {
         reservation.response = Some(response.clone());
     }
     drop(reservation);

@@ -25,19 +25,30 @@ pub struct Principal {
     pub scopes: Vec<String>,
 }
 
-/// Returns `None` if the claims violate rule 1 or 2. `typ` is "access" or "refresh".
+/// Returns `None` if the claims violate rule 1 or 2. `typ` is "access" or "refresh". `now` is less
+/// than `u64::MAX`.
 pub fn validate(claims: &Value, policy: &Policy, typ: &str, now: u64) -> Option<Principal> {
     let exp = claims["exp"].as_u64()?;
-    let nbf = claims.get("nbf").map_or(Some(0), Value::as_u64)?;
-    let in_time =
-        nbf.saturating_sub(policy.leeway) <= now && now < exp.saturating_add(policy.leeway);
-    let for_us = match &claims["aud"] {
-        Value::Array(all) => all.iter().any(|one| one == policy.audience),
-        one => one == policy.audience,
+    let nbf = match claims.get("nbf") {
+        Some(nbf) => nbf.as_u64()?,
+        None => 0,
     };
-    if !in_time || !for_us || claims["iss"] != policy.issuer || claims["typ"] != typ {
+    // The leeway allows for clock skew between the issuer and this service. The arithmetic
+    // saturates, because a token can carry any `u64`.
+    let is_current =
+        nbf.saturating_sub(policy.leeway) <= now && now < exp.saturating_add(policy.leeway);
+
+    // Without the audience check, a token for any other service would work here too.
+    let is_for_us = match &claims["aud"] {
+        Value::Array(audiences) => audiences.iter().any(|aud| aud == policy.audience),
+        audience => audience == policy.audience,
+    };
+
+    // Checking `typ` keeps a refresh token from being used as an access token.
+    if !is_current || !is_for_us || claims["iss"] != policy.issuer || claims["typ"] != typ {
         return None;
     }
+
     let scope = claims["scope"].as_str().unwrap_or_default();
     Some(Principal {
         user: claims["sub"].as_str()?.to_string(),
@@ -52,13 +63,15 @@ pub async fn authenticate(
     next: Next,
 ) -> Response {
     let Some(token) = bearer_token(&request) else {
-        return refuse(StatusCode::UNAUTHORIZED, None);
+        // A request without credentials gets no error code (RFC 6750, section 3.1).
+        return reject(StatusCode::UNAUTHORIZED, None);
     };
+
     let principal = auth
         .open(token)
         .and_then(|claims| validate(&claims, &auth.policy, "access", auth.now()));
     let Some(principal) = principal else {
-        return refuse(StatusCode::UNAUTHORIZED, Some("invalid_token"));
+        return reject(StatusCode::UNAUTHORIZED, Some("invalid_token"));
     };
     request.extensions_mut().insert(principal);
     next.run(request).await
@@ -71,22 +84,24 @@ pub async fn require_scope(
     next: Next,
 ) -> Response {
     let principal = request.extensions().get::<Principal>();
-    if principal.is_some_and(|who| who.scopes.iter().any(|held| held == scope)) {
+    if principal.is_some_and(|caller| caller.scopes.iter().any(|held| held == scope)) {
         next.run(request).await
     } else {
-        refuse(StatusCode::FORBIDDEN, Some("insufficient_scope"))
+        // The caller is known but not allowed, so this is a 403 instead of a 401.
+        reject(StatusCode::FORBIDDEN, Some("insufficient_scope"))
     }
 }
 
 fn bearer_token(request: &Request) -> Option<&str> {
     let header = request.headers().get("authorization")?.as_bytes();
     let (scheme, token) = header.split_at_checked("bearer ".len())?;
-    // Treat invalid UTF-8 as an empty token, which fails validation.
+    // Invalid UTF-8 becomes an empty token rather than `None`, so that the caller gets
+    // `invalid_token` instead of the response for missing credentials.
     let token = str::from_utf8(token.trim_ascii_start()).unwrap_or_default();
     scheme.eq_ignore_ascii_case(b"bearer ").then_some(token)
 }
 
-fn refuse(status: StatusCode, error: Option<&str>) -> Response {
+fn reject(status: StatusCode, error: Option<&str>) -> Response {
     let error = error.map_or(String::new(), |code| format!(r#", error="{code}""#));
     let challenge = format!(r#"Bearer realm="notes"{error}"#);
     (status, [("www-authenticate", challenge)]).into_response()
@@ -96,27 +111,31 @@ fn refuse(status: StatusCode, error: Option<&str>) -> Response {
 #[derive(Default)]
 pub struct Logins {
     /// Maps every issued token to the index of its session.
-    login_of: HashMap<String, usize>,
+    session_of: HashMap<String, usize>,
     /// The latest token of each session, or `None` once the session is revoked.
-    newest: Vec<Option<String>>,
+    latest: Vec<Option<String>>,
 }
 
 impl Logins {
     pub fn start(&mut self, token: &str) {
-        self.login_of.insert(token.to_string(), self.newest.len());
-        self.newest.push(Some(token.to_string()));
+        self.session_of.insert(token.to_string(), self.latest.len());
+        self.latest.push(Some(token.to_string()));
     }
 
     pub fn rotate(&mut self, old: &str, new: &str) -> bool {
-        let Some(&login) = self.login_of.get(old) else {
+        let Some(&session) = self.session_of.get(old) else {
             return false;
         };
-        if self.newest[login].as_deref() != Some(old) {
-            self.newest[login] = None;
+
+        // Unless the session is already revoked, a mismatch means that this token was used before,
+        // so someone has a copy. We can't tell the thief from the user, so revoke the session.
+        if self.latest[session].as_deref() != Some(old) {
+            self.latest[session] = None;
             return false;
         }
-        self.newest[login] = Some(new.to_string());
-        self.login_of.insert(new.to_string(), login);
+
+        self.latest[session] = Some(new.to_string());
+        self.session_of.insert(new.to_string(), session);
         true
     }
 }

@@ -19,6 +19,8 @@ pub const CLIENTS: [(&str, &str); 3] = [
     ("album", "https://album.test/back"),
 ];
 
+const CODE_LIFETIME: Duration = Duration::from_secs(60);
+
 /// Decoded query string or form parameters.
 type Params = HashMap<String, String>;
 
@@ -76,9 +78,12 @@ pub fn s256(verifier: &str) -> String {
 async fn authorize(State(server): State<Arc<Server>>, Query(params): Query<Params>) -> Response {
     let client_id = required(&params, "client_id").unwrap_or_default();
     let uri = required(&params, "redirect_uri").unwrap_or_default();
+    // Redirect only to an exact, registered URI, even to report an error. Any other could belong to
+    // an attacker.
     if !CLIENTS.contains(&(client_id, uri)) {
         return (StatusCode::BAD_REQUEST, "unknown client or redirect URI").into_response();
     }
+
     let (name, value) = match challenge(&params) {
         Ok(challenge) => {
             let code = server.new_secret().await;
@@ -95,12 +100,14 @@ async fn authorize(State(server): State<Arc<Server>>, Query(params): Query<Param
         }
         Err(error) => ("error", error.to_string()),
     };
-    let mut back = Url::parse(uri).expect("a registered URI is valid");
-    back.query_pairs_mut().append_pair(name, &value);
+
+    let mut redirect = Url::parse(uri).expect("a registered URI is valid");
+    redirect.query_pairs_mut().append_pair(name, &value);
+    // The client compares `state` with what it sent, to prevent cross-site request forgery (CSRF).
     if let Ok(state) = required(&params, "state") {
-        back.query_pairs_mut().append_pair("state", state);
+        redirect.query_pairs_mut().append_pair("state", state);
     }
-    (StatusCode::FOUND, [("location", back.as_str())]).into_response()
+    (StatusCode::FOUND, [("location", redirect.as_str())]).into_response()
 }
 
 async fn token(State(server): State<Arc<Server>>, Form(params): Form<Params>) -> Response {
@@ -119,6 +126,8 @@ async fn token(State(server): State<Arc<Server>>, Form(params): Form<Params>) ->
         }
         Err(error) => (StatusCode::BAD_REQUEST, json!({ "error": error })),
     };
+
+    // The response contains a secret, so no cache may keep it.
     (status, [("cache-control", "no-store")], Json(body)).into_response()
 }
 
@@ -133,6 +142,7 @@ fn challenge(params: &Params) -> Result<&str, &'static str> {
     if required(params, "response_type")? != "code" {
         return Err("unsupported_response_type");
     }
+    // The `plain` method would expose the verifier to anyone who sees this request.
     if required(params, "code_challenge_method")? != "S256" {
         return Err("invalid_request");
     }
@@ -148,18 +158,23 @@ fn redeem<'a>(server: &Server, params: &'a Params) -> Result<&'a str, &'static s
     let client_id = required(params, "client_id")?;
     let uri = required(params, "redirect_uri")?;
     let verifier = required(params, "code_verifier")?;
+
     let mut grants = server.grants.lock().unwrap();
     let grant = grants.get_mut(code).ok_or("invalid_grant")?;
+    // A second use means that the code has leaked, so revoke the token that was issued for it.
     if grant.used {
         grant.revoked = true;
         return Err("invalid_grant");
     }
+    // Even a failed attempt uses up the code, so an attacker gets only one guess.
     grant.used = true;
-    let fits = server.time.now() < grant.issued_at + Duration::from_secs(60)
+
+    // PKCE: only the app that started the flow knows the verifier, so a stolen code is useless.
+    let is_valid = server.time.now() < grant.issued_at + CODE_LIFETIME
         && grant.client_id == client_id
         && grant.redirect_uri == uri
         && grant.challenge == s256(verifier);
-    if fits { Ok(code) } else { Err("invalid_grant") }
+    is_valid.then_some(code).ok_or("invalid_grant")
 }
 
 /// Given: runs your service as a real server until you stop it with Ctrl-C.

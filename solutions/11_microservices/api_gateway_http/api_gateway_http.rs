@@ -43,9 +43,10 @@ pub struct Gateway {
 }
 
 fn remove_hop_by_hop(headers: &mut HeaderMap) {
-    let lists: Vec<_> = headers.get_all("connection").iter().cloned().collect();
-    for list in lists {
-        for name in String::from_utf8_lossy(list.as_bytes()).split(',') {
+    // `Connection` names further headers that apply only to this hop.
+    let values: Vec<_> = headers.get_all("connection").iter().cloned().collect();
+    for value in values {
+        for name in String::from_utf8_lossy(value.as_bytes()).split(',') {
             headers.remove(name.trim());
         }
     }
@@ -56,7 +57,10 @@ fn remove_hop_by_hop(headers: &mut HeaderMap) {
 
 impl Gateway {
     fn rewrite(&self, request: &mut Request, route: &Route, user: u64, peer: IpAddr) {
-        let rest = &request.uri().path()[route.prefix.trim_end_matches('/').len()..];
+        // The prefix `/` becomes empty here, so that nothing is stripped for it.
+        let prefix = route.prefix.trim_end_matches('/');
+        // Work on the raw path, because decoding it would turn `%2F` into a separator.
+        let rest = &request.uri().path()[prefix.len()..];
         let mut target = String::from(if rest.is_empty() { "/" } else { rest });
         if let Some(query) = request.uri().query() {
             target = format!("{target}?{query}");
@@ -64,20 +68,24 @@ impl Gateway {
         *request.uri_mut() = target.parse().expect("parts of a valid target");
 
         let headers = request.headers_mut();
-        let asked_for = headers.get("host").cloned();
+        let original_host = headers.get("host").cloned();
         // Remove headers first. Otherwise, the caller could make us strip the ones we set.
         remove_hop_by_hop(headers);
-        let claims: Vec<_> = headers
+
+        // The services trust these headers, so the caller must not be able to supply them.
+        let forwarded_names: Vec<_> = headers
             .keys()
             .filter(|name| name.as_str().starts_with("x-forwarded-"))
             .cloned()
             .collect();
-        for name in claims {
+        for name in forwarded_names {
             headers.remove(name);
         }
         headers.remove("authorization");
         headers.remove("forwarded");
-        if let Some(host) = asked_for {
+
+        // `insert` replaces any value that the caller sent, such as a forged `x-user-id`.
+        if let Some(host) = original_host {
             headers.insert("x-forwarded-host", host);
         }
         let peer = peer.to_string().parse().expect("an address is ASCII");
@@ -90,14 +98,17 @@ impl Gateway {
 
     pub async fn handle(&self, peer: IpAddr, mut request: Request) -> Response {
         let prefixes: Vec<_> = self.routes.iter().map(|route| route.prefix).collect();
-        let Some(found) = prefix::route(&prefixes, request.uri().path()) else {
+        let Some(route_index) = prefix::route(&prefixes, request.uri().path()) else {
             return StatusCode::NOT_FOUND.into_response();
         };
         let Some(user) = (self.user)(request.headers()) else {
             return (StatusCode::UNAUTHORIZED, [("www-authenticate", "Bearer")]).into_response();
         };
-        let route = &self.routes[found];
+
+        let route = &self.routes[route_index];
         self.rewrite(&mut request, route, user, peer);
+
+        // The timeout ends with the response headers. The body is streamed, however long it takes.
         let call = self.client.clone().oneshot(request);
         let kind = match tokio::time::timeout(route.timeout, call).await {
             Ok(Ok(mut response)) => {
@@ -107,6 +118,7 @@ impl Gateway {
             Ok(Err(error)) => error.kind(),
             Err(_) => ErrorKind::TimedOut,
         };
+
         let status = match kind {
             ErrorKind::TimedOut => StatusCode::GATEWAY_TIMEOUT,
             ErrorKind::ResourceBusy => StatusCode::SERVICE_UNAVAILABLE,

@@ -18,6 +18,8 @@ use breaker::{Breaker, Permit};
 /// `client.oneshot(request).await` makes a call.
 pub type Client = tower::util::BoxCloneSyncService<Request, Response, io::Error>;
 
+const MAX_HOSTS: usize = 100;
+const SLOW_CALL: Duration = Duration::from_secs(1);
 /// The tests create this with `Breakers::default()`.
 #[derive(Clone, Default)]
 pub struct Breakers {
@@ -40,28 +42,36 @@ impl tower::Layer<Client> for Breakers {
 
 impl Breakers {
     fn for_host(&self, host: &str) -> Breaker {
+        // One breaker per host, so that a failing service doesn't block calls to the others. The
+        // list has the most recently used host first.
         let mut hosts = self.hosts.lock().unwrap();
         let breaker = match hosts.iter().position(|(name, _)| name == host) {
-            Some(at) => hosts.remove(at).1,
+            Some(index) => hosts.remove(index).1,
             None => Breaker::default(),
         };
         hosts.insert(0, (host.into(), breaker.clone()));
-        hosts.truncate(100);
+        hosts.truncate(MAX_HOSTS);
         breaker
     }
 }
 
 async fn guarded(breaker: Breaker, inner: Client, request: Request) -> io::Result<Response> {
     let permit = breaker.permit().ok_or(ErrorKind::ResourceBusy)?;
+
     let start = Instant::now();
     let result = inner.oneshot(request).await;
-    let in_time = start.elapsed() <= Duration::from_secs(1);
+    let in_time = start.elapsed() <= SLOW_CALL;
+
     match result {
+        // A 4xx is the caller's mistake, and says nothing bad about the service.
         Ok(response) if in_time && response.status().as_u16() < 500 => {
+            // An empty body may never be polled, so record its success now.
             if response.body().is_end_stream() {
                 permit.finish(true);
                 return Ok(response);
             }
+
+            // The connection can still drop, so the permit travels with the body.
             let permit = Some(permit);
             Ok(response.map(|inner| Body::new(Watched { inner, permit })))
         }
@@ -87,10 +97,11 @@ impl HttpBody for Watched {
         cx: &mut Context<'_>,
     ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
         let frame = ready!(Pin::new(&mut self.inner).poll_frame(cx));
-        let broken = matches!(frame, Some(Err(_)));
-        let over = broken || frame.is_none() || self.inner.is_end_stream();
-        if let Some(permit) = self.permit.take_if(|_| over) {
-            permit.finish(!broken);
+        let failed = matches!(frame, Some(Err(_)));
+        // A reader may stop polling once `is_end_stream` is true, so don't wait for `None`.
+        let has_ended = failed || frame.is_none() || self.inner.is_end_stream();
+        if has_ended && let Some(permit) = self.permit.take() {
+            permit.finish(!failed);
         }
         Poll::Ready(frame)
     }

@@ -24,6 +24,7 @@ pub struct Config {
 
 async fn serve_one(pipe: DuplexStream, app: Router, mut stop: watch::Receiver<bool>) {
     let mut connection = connection(pipe, app);
+    // `graceful_shutdown` closes an idle connection, but lets a request in flight finish.
     tokio::select! {
         _ = &mut connection => return,
         _ = stop.changed() => connection.as_mut().graceful_shutdown(),
@@ -41,6 +42,8 @@ pub async fn serve_until(
 ) -> usize {
     let (readiness, status) = watch::channel(StatusCode::OK);
     let (stop, stopped) = watch::channel(false);
+
+    // Only readiness fails during shutdown. A failed liveness check would get the process killed.
     let report =
         |status: watch::Receiver<StatusCode>| get(move || std::future::ready(*status.borrow()));
     let app = app
@@ -51,8 +54,10 @@ pub async fn serve_until(
         tasks.spawn(job(stopped.clone()));
     }
 
+    // Keep serving for `delay` after the first signal, because load balancers need time to notice
+    // that we aren't ready.
     let mut close_at = None;
-    let limit = loop {
+    let drain_deadline = loop {
         tokio::select! {
             Some(pipe) = listener.recv() => {
                 tasks.spawn(Box::pin(serve_one(pipe, app.clone(), stopped.clone())) as Task);
@@ -61,6 +66,7 @@ pub async fn serve_until(
             Some(_) = tasks.join_next() => {}
             _ = signals.recv() => {
                 if close_at.is_some() {
+                    // A second signal skips the draining.
                     break None;
                 }
                 readiness.send_replace(StatusCode::SERVICE_UNAVAILABLE);
@@ -73,14 +79,17 @@ pub async fn serve_until(
     };
     drop(listener);
 
-    if let Some(limit) = limit {
+    if let Some(deadline) = drain_deadline {
         stop.send_replace(true);
         tokio::select! {
+            // A task that panicked has finished too, so ignore the results.
             () = async { while tasks.join_next().await.is_some() {} } => {}
-            () = sleep_until(limit) => {}
+            () = sleep_until(deadline) => {}
             _ = signals.recv() => {}
         }
     }
+
+    // Abort whatever is left, and wait until it has been dropped.
     let aborted = tasks.len();
     tasks.shutdown().await;
     aborted

@@ -58,16 +58,22 @@ impl Shop {
         ask: Ask,
         caller: Caller,
     ) -> Result<Option<u64>, Unavailable> {
+        // Each service has its own breaker and budget, so one outage doesn't affect the other
+        // service.
         let (breaker, budget) = match service {
             Service::Catalog => &self.catalog,
             Service::Bank => &self.bank,
         };
         budget.deposit();
+
         for is_retry in [false, true] {
             let now = Instant::now();
+            // The budget caps retries, so that they can't multiply the load during an outage.
             if now >= caller.deadline || !breaker.allows() || (is_retry && !budget.withdraw()) {
                 break;
             }
+
+            // Look up the service for each attempt, because the last instance may be gone.
             let deadline = caller.deadline.min(now + ATTEMPT);
             let port = self.platform.lookup(service);
             let attempt = self
@@ -93,6 +99,8 @@ impl Shop {
 
     pub async fn place(&self, item: String, caller: Caller) -> Result<u64, StatusCode> {
         let cents = self.price(item, caller).await?;
+
+        // Payment happens asynchronously, so customers can order even while the bank is down.
         let order = self.platform.new_id();
         self.platform.publish(Message {
             order,
@@ -105,7 +113,7 @@ impl Shop {
 
     pub async fn pay(&self, id: u64, message: Message) -> Result<(), Unavailable> {
         let order = message.order;
-        let (ask, yes, no) = match message.event {
+        let (ask, on_success, on_decline) = match message.event {
             Event::Placed { cents, pieces } => (
                 Ask::Charge { order, cents },
                 Event::Paid { pieces },
@@ -118,8 +126,11 @@ impl Shop {
             request_id: message.correlation,
             deadline: Instant::now() + TOTAL,
         };
-        let answer = self.call(Service::Bank, ask, caller).await?;
-        if let Some(event) = answer.map(|_| yes).or(no) {
+
+        // After a failed call, the charge may have gone through, so it isn't a decline. Return the
+        // error, and the bus redelivers the message.
+        let response = self.call(Service::Bank, ask, caller).await?;
+        if let Some(event) = response.map(|_| on_success).or(on_decline) {
             self.platform.publish(Message {
                 event,
                 causation: Some(id),
@@ -137,9 +148,12 @@ impl Shop {
             Event::Cancelled => (Status::Cancelled, 0),
             _ => return,
         };
+
+        // Keeping the maximum gives the same result in any order and with duplicates.
         let mut lines = self.lines.lock().unwrap();
         let line = lines.entry(message.order).or_insert((status, 0));
-        *line = (line.0.max(status), line.1.max(cents));
+        let (old_status, old_cents) = *line;
+        *line = (old_status.max(status), old_cents.max(cents));
     }
 
     pub fn page(&self) -> Page {

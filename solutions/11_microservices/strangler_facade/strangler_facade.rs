@@ -3,6 +3,8 @@ use std::pin::Pin;
 use std::sync::{Arc, Mutex};
 use tokio::time::{Duration, timeout};
 
+const SHADOW_TIMEOUT: Duration = Duration::from_secs(1);
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Request {
     pub method: &'static str,
@@ -44,11 +46,14 @@ pub fn stable_hash(text: &str) -> u64 {
 }
 
 pub fn bucket(route: &str, tenant: u64) -> u64 {
+    // A stable hash keeps a tenant on one backend. Including the route means that the same tenants
+    // don't go first in every migration.
     stable_hash(&format!("{route}:{tenant}")) % 100
 }
 
+/// Removes the differences that are expected: the time and the order of the fields.
 fn comparable(mut fields: Fields) -> Fields {
-    fields.retain(|field| field.0 != "time");
+    fields.retain(|(name, _)| *name != "time");
     fields.sort_unstable();
     fields
 }
@@ -68,38 +73,41 @@ impl Facade {
 
     pub async fn handle(&self, request: Request) -> Result<Fields, Down> {
         let key = (request.route, request.tenant);
-        let moved = self.moved.lock().unwrap().contains(&key);
-        if self.killed && moved {
+        let is_pinned = self.moved.lock().unwrap().contains(&key);
+        if self.killed && is_pinned {
+            // The legacy backend lacks this tenant's latest writes, so an error is better than
+            // stale data.
             return Err(Down);
         }
-        let rollout = self
-            .rollouts
-            .get(request.route)
-            .filter(|_| !self.killed)
-            .copied()
-            .unwrap_or_default();
-        let safe = matches!(request.method, "GET" | "HEAD" | "OPTIONS" | "TRACE");
-        if moved || bucket(request.route, request.tenant) < rollout.percent {
-            if !safe {
+
+        let rollout = match self.rollouts.get(request.route) {
+            Some(&rollout) if !self.killed => rollout,
+            _ => Rollout::default(),
+        };
+        let is_safe = matches!(request.method, "GET" | "HEAD" | "OPTIONS" | "TRACE");
+        if is_pinned || bucket(request.route, request.tenant) < rollout.percent {
+            if !is_safe {
+                // Pin before the call, because even a write that returns an error may take effect.
                 self.moved.lock().unwrap().insert(key);
             }
             return (self.new)(request).await;
         }
-        let answer = (self.legacy)(request).await?;
-        if rollout.shadow && safe {
+
+        let response = (self.legacy)(request).await?;
+        // Mirror only safe requests, because a write would happen twice.
+        if rollout.shadow && is_safe {
             let (call, differences) = ((self.new)(request), self.differences.clone());
-            let expected = comparable(answer.clone());
+            let expected = comparable(response.clone());
             let compare = async move {
-                let got = timeout(Duration::from_secs(1), call)
-                    .await
-                    .unwrap_or(Err(Down));
-                if got.map(comparable) != Ok(expected) {
+                let actual = timeout(SHADOW_TIMEOUT, call).await.unwrap_or(Err(Down));
+                if actual.map(comparable) != Ok(expected) {
                     differences.lock().unwrap().push(request);
                 }
             };
+            // Compare in the background, so that the new backend can't slow down the caller.
             tokio::spawn(compare);
         }
-        Ok(answer)
+        Ok(response)
     }
 }
 

@@ -80,6 +80,7 @@ pub fn in_block(cidr: &str, address: Ipv4Addr) -> bool {
 
 /// Returns whether the cluster's policies allow this connection.
 pub fn allowed(policies: &[Policy], connection: &Connection) -> bool {
+    // Both ends have to agree, and either can block the connection.
     permits(policies, connection, Direction::Egress)
         && permits(policies, connection, Direction::Ingress)
 }
@@ -90,24 +91,31 @@ fn permits(policies: &[Policy], connection: &Connection, direction: Direction) -
         Direction::Ingress => (connection.to, connection.from),
     };
     let End::Pod(pod) = own else { return true };
-    let fits = |rule: &Rule| {
-        let peer = rule
+
+    let rule_matches = |rule: &Rule| {
+        let any_peer = rule
             .peers
             .iter()
-            .any(|peer| peer_fits(peer, &pod.namespace, other));
-        let port = rule.ports.iter().any(|port| port_fits(port, connection));
-        (rule.peers.is_empty() || peer) && (rule.ports.is_empty() || port)
+            .any(|peer| peer_matches(peer, &pod.namespace, other));
+        let any_port = rule.ports.iter().any(|port| port_matches(port, connection));
+        // An empty list in a rule means "all", not "none".
+        (rule.peers.is_empty() || any_peer) && (rule.ports.is_empty() || any_port)
     };
-    let mut applying = policies
+
+    // A pod is open until some policy selects it. From then on, policies only add permissions, so
+    // their order doesn't matter.
+    let mut applicable = policies
         .iter()
         .filter(|policy| applies(policy, pod, direction))
         .peekable();
-    applying.peek().is_none()
-        || applying.any(|policy| rules(&policy.spec, direction).iter().any(fits))
+    applicable.peek().is_none()
+        || applicable.any(|policy| rules(&policy.spec, direction).iter().any(rule_matches))
 }
 
 fn applies(policy: &Policy, pod: &Pod, direction: Direction) -> bool {
     let spec = &policy.spec;
+    // Without `policyTypes`, a policy always restricts ingress, but egress only if it has rules for
+    // it.
     let covered = match (spec.policy_types.as_deref().unwrap_or_default(), direction) {
         ([], Direction::Ingress) => true,
         ([], Direction::Egress) => !rules(spec, direction).is_empty(),
@@ -123,7 +131,7 @@ fn applies(policy: &Policy, pod: &Pod, direction: Direction) -> bool {
 }
 
 /// `home` is the namespace of the policy.
-fn peer_fits(peer: &NetworkPolicyPeer, home: &str, other: End) -> bool {
+fn peer_matches(peer: &NetworkPolicyPeer, home: &str, other: End) -> bool {
     match (&peer.ip_block, other) {
         (Some(block), End::Outside(address)) => {
             let excepted = block
@@ -142,25 +150,27 @@ fn peer_fits(peer: &NetworkPolicyPeer, home: &str, other: End) -> bool {
                 .pod_selector
                 .as_ref()
                 .is_none_or(|selector| selects(selector, &pod.labels));
+            // Two selectors in one peer must both match. Separate peers are alternatives.
             namespace && labels
         }
         _ => false,
     }
 }
 
-fn port_fits(entry: &NetworkPolicyPort, connection: &Connection) -> bool {
+fn port_matches(entry: &NetworkPolicyPort, connection: &Connection) -> bool {
     let port = connection.port;
-    let number = match (&entry.port, connection.to) {
+    let number_matches = match (&entry.port, connection.to) {
         (None, _) => true,
         (Some(IntOrString::Int(first)), _) => {
             (*first..=entry.end_port.unwrap_or(*first)).contains(&port.number)
         }
+        // A port's name is defined by the pod that receives the connection.
         (Some(IntOrString::String(name)), End::Pod(receiver)) => {
             receiver.ports.get(name) == Some(&port)
         }
         (Some(IntOrString::String(_)), End::Outside(_)) => false,
     };
-    number && entry.protocol.as_deref().unwrap_or("TCP") == port.protocol
+    number_matches && entry.protocol.as_deref().unwrap_or("TCP") == port.protocol
 }
 
 #[cfg(test)]

@@ -48,16 +48,22 @@ impl<W: Write> Logger<W> {
 
     /// Writes one line, unless `level` is below the minimum level.
     pub fn log(&self, level: Level, msg: &str, fields: &[(&str, Value)]) -> io::Result<()> {
+        // Check the level first, so that a disabled call costs almost nothing.
         if level < self.least {
             return Ok(());
         }
+
+        // The standard keys go in last, so that a field can't overwrite them.
         let mut event = self.merged(fields);
         event.insert("ts".into(), (self.clock.now().as_millis() as u64).into());
         event.insert("level".into(), level.name().into());
         event.insert("msg".into(), msg.into());
+
         let mut event = Value::Object(event);
         redact(&mut event);
-        // Format before taking the lock, so that other threads wait only for the write.
+
+        // Format before taking the lock, so that other threads wait only for the write. A single
+        // write keeps their lines from being interleaved.
         let line = format!("{event}\n");
         self.out.lock().unwrap().write_all(line.as_bytes())
     }
@@ -72,15 +78,17 @@ impl<W: Write> Logger<W> {
         }
     }
 
+    /// Returns this logger's fields, with `fields` replacing those that have the same key.
     fn merged(&self, fields: &[(&str, Value)]) -> Map<String, Value> {
-        let mut all = self.fields.clone();
+        let mut merged = self.fields.clone();
         for (key, value) in fields {
-            all.insert(key.to_string(), value.clone());
+            merged.insert(key.to_string(), value.clone());
         }
-        all
+        merged
     }
 }
 
+/// Replaces secrets at any depth, because they are often nested inside a logged request.
 fn redact(value: &mut Value) {
     match value {
         Value::Object(fields) => {

@@ -21,16 +21,17 @@ pub struct Rule {
 impl Rule {
     /// Returns the alerts whose condition is true, or `None` if the rule fails.
     fn evaluate(&self, store: &Store, now: u64) -> Option<BTreeSet<Labels>> {
-        let mut found = BTreeSet::new();
+        let mut active = BTreeSet::new();
         for (mut labels, _) in self.query.eval(store, now).ok()? {
             labels.remove(NAME);
             labels.extend(self.labels.clone());
             labels.insert("alertname".into(), self.name.clone());
-            if !found.insert(labels) {
+            // Two series with the same labels would silently become one alert.
+            if !active.insert(labels) {
                 return None;
             }
         }
-        Some(found)
+        Some(active)
     }
 }
 
@@ -62,17 +63,20 @@ impl RuleRunner {
         let mut report = Report::default();
         for (rule, alerts) in &mut self.rules {
             match rule.evaluate(store, now) {
-                Some(found) => {
+                Some(active) => {
                     // An alert whose condition is false has no state worth keeping.
-                    alerts.retain(|labels, _| found.contains(labels));
-                    for labels in found {
-                        let new = (Alert::new(rule.hold), State::Inactive);
-                        let (alert, state) = alerts.entry(labels).or_insert(new);
+                    alerts.retain(|labels, _| active.contains(labels));
+                    for labels in active {
+                        let initial = (Alert::new(rule.hold), State::Inactive);
+                        let (alert, state) = alerts.entry(labels).or_insert(initial);
                         *state = alert.step(now, true);
                     }
                 }
+                // Keep the alerts as they are. A broken query doesn't mean that the problem is
+                // over.
                 None => report.failed.push(rule.name.clone()),
             }
+
             for (labels, (_, state)) in alerts {
                 match state {
                     State::Firing => report.firing.insert(labels.clone()),
@@ -95,8 +99,11 @@ pub struct Stack {
 impl Stack {
     /// Runs one cycle. `targets` is the current list from service discovery.
     pub async fn tick(&mut self, now: u64, targets: &[Target]) -> Vec<Message> {
+        // Scrape first, so that the rules see this tick's samples.
         self.scraper.tick(now, targets, &mut self.store).await;
         let report = self.runner.tick(now, &self.store);
+
+        // A rule that fails can't fire, so the failure itself has to alert someone.
         let mut alerts = report.firing;
         for name in report.failed {
             alerts.insert(Labels::from([

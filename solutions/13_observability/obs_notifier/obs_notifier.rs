@@ -58,40 +58,50 @@ impl Notifier {
     /// Returns the messages to send now. `now` increases with every tick.
     pub fn tick(&mut self, now: u64, alerts: &BTreeSet<Labels>) -> Vec<Message> {
         let config = &self.config;
-        let mut audible = BTreeMap::<Labels, BTreeSet<Labels>>::new();
+        // Group related alerts, so that one outage produces one notification.
+        let mut unmuted = BTreeMap::<Labels, BTreeSet<Labels>>::new();
         for alert in alerts {
             if config.silenced(alert, now) || config.inhibited(alert, alerts) {
                 continue;
             }
+
             let mut key = alert.clone();
             key.retain(|name, _| config.group_by.contains(name));
             self.groups.entry(key.clone()).or_insert_with(|| Group {
+                // Wait before the first message, so that related alerts can join it.
                 next_check: now + config.group_wait,
                 ..Group::default()
             });
-            audible.entry(key).or_default().insert(alert.clone());
+            unmuted.entry(key).or_default().insert(alert.clone());
         }
 
         let mut messages = Vec::new();
+        // Check the groups that are due. The closure returns whether to keep a group.
         self.groups.retain(|key, group| {
             if now < group.next_check {
                 return true;
             }
+
             group.next_check = now + config.group_interval;
-            let firing = audible.remove(key).unwrap_or_default();
+            let firing = unmuted.remove(key).unwrap_or_default();
             // A muted alert is still firing, so it isn't resolved.
             let resolved = &group.announced - alerts;
-            let news = !firing.is_subset(&group.announced) || !resolved.is_empty();
+
+            let changed = !firing.is_subset(&group.announced) || !resolved.is_empty();
             let remind = !firing.is_empty() && now - group.last_message >= config.repeat_interval;
-            if news || remind {
+            if changed || remind {
                 group.last_message = now;
-                group.announced = &(&group.announced - &resolved) | &firing;
+                // Add to the set instead of replacing it, so that an alert that was muted in the
+                // meantime is still reported when it resolves.
+                group.announced.extend(firing.iter().cloned());
+                group.announced.retain(|alert| !resolved.contains(alert));
                 messages.push(Message {
                     group: key.clone(),
                     firing,
                     resolved,
                 });
             }
+
             !group.announced.is_empty()
         });
         messages
@@ -105,6 +115,7 @@ impl Config {
         })
     }
 
+    /// Returns whether another firing alert already explains this one.
     fn inhibited(&self, alert: &Labels, alerts: &BTreeSet<Labels>) -> bool {
         self.inhibitions.iter().any(|rule| {
             let explains = |source: &Labels| {

@@ -22,12 +22,14 @@ impl Gauge {
     }
 
     pub fn add(&self, amount: f64) {
+        // There is no atomic addition for floats, so use a compare-and-swap loop. If another thread
+        // got in between, try again with its value.
         let mut old = self.0.load(Relaxed);
         loop {
             let new = (f64::from_bits(old) + amount).to_bits();
             match self.0.compare_exchange(old, new, Relaxed, Relaxed) {
                 Ok(_) => return,
-                Err(found) => old = found,
+                Err(current) => old = current,
             }
         }
     }
@@ -75,22 +77,27 @@ impl Histogram {
         if value.is_nan() {
             return;
         }
-        let first = self.bounds.partition_point(|bound| *bound < value);
-        self.counts[first].fetch_add(1, Relaxed);
+
+        // Count the value only in the first bucket that fits, which takes one atomic operation.
+        // `render` makes the counts cumulative.
+        let bucket = self.bounds.partition_point(|bound| *bound < value);
+        self.counts[bucket].fetch_add(1, Relaxed);
         self.sum.add(value);
     }
 
     fn render(&self, name: &str, labels: &[(String, String)]) -> String {
         let bounds = self.bounds.iter().map(f64::to_string);
         let (mut text, mut total) = (String::new(), 0);
+
         // Read each count once, so that the lines are consistent with each other.
         for (bound, count) in bounds.chain(["+Inf".into()]).zip(&self.counts) {
             total += count.load(Relaxed);
             let labels = [labels, &[("le".into(), bound)]].concat();
-            text += &line(&format!("{name}_bucket"), &labels, total as f64);
+            text += &sample_line(&format!("{name}_bucket"), &labels, total as f64);
         }
-        text += &line(&format!("{name}_sum"), labels, self.sum.get());
-        text + &line(&format!("{name}_count"), labels, total as f64)
+
+        text += &sample_line(&format!("{name}_sum"), labels, self.sum.get());
+        text + &sample_line(&format!("{name}_count"), labels, total as f64)
     }
 }
 
@@ -192,13 +199,13 @@ impl Registry {
                 AnyFamily::Counter(family) => {
                     page += &format!("# TYPE {name} counter\n");
                     for (labels, counter) in family.members() {
-                        page += &line(name, &labels, counter.get());
+                        page += &sample_line(name, &labels, counter.get());
                     }
                 }
                 AnyFamily::Gauge(family) => {
                     page += &format!("# TYPE {name} gauge\n");
                     for (labels, gauge) in family.members() {
-                        page += &line(name, &labels, gauge.get());
+                        page += &sample_line(name, &labels, gauge.get());
                     }
                 }
                 AnyFamily::Histogram(family) => {
@@ -213,7 +220,7 @@ impl Registry {
     }
 }
 
-fn line(name: &str, labels: &[(String, String)], value: f64) -> String {
+fn sample_line(name: &str, labels: &[(String, String)], value: f64) -> String {
     if labels.is_empty() {
         return format!("{name} {value}\n");
     }

@@ -43,11 +43,12 @@ pub fn instrument(app: Router) -> Result<Router, Duplicate> {
     Ok(app.route("/metrics", get(page)))
 }
 
-/// Records the request when dropped.
+/// Records the request when dropped, which also happens after a panic or a disconnect.
 struct Guard {
     metrics: Metrics,
     method: &'static str,
     route: String,
+    /// `None` until the handler has returned a response.
     status: Option<u16>,
     start: Instant,
 }
@@ -68,8 +69,11 @@ impl Drop for Guard {
 }
 
 async fn track(State(metrics): State<Metrics>, request: Request, next: Next) -> Response {
+    // Each label value creates a time series, so use only values from a bounded set. With raw paths
+    // or methods, a scanner could create any number of them.
     let method = METHODS.into_iter().find(|known| request.method() == *known);
     let route = request.extensions().get::<MatchedPath>();
+
     metrics.in_flight.add(1.0);
     let mut guard = Guard {
         metrics,
@@ -78,8 +82,10 @@ async fn track(State(metrics): State<Metrics>, request: Request, next: Next) -> 
         status: None,
         start: Instant::now(),
     };
+
     let response = next.run(request).await;
     guard.status = Some(response.status().as_u16());
+    // The request isn't over until its body has been sent.
     keep_until_sent(response, guard)
 }
 
@@ -92,16 +98,19 @@ pub struct Sli {
 
 /// Computes the SLIs for the period between two scrapes.
 pub fn sli(before: &Page, after: &Page, limit: f64) -> Option<Sli> {
-    let grown = |name: &str, labels: &str| {
+    // Counters are cumulative, so subtract the earlier scrape. A series that it lacks started at 0.
+    let increase = |name: &str, labels: &str| {
         let series = format!("{name}{{{labels}}}");
         after.sum(&series).unwrap_or(0.0) - before.sum(&series).unwrap_or(0.0)
     };
+    // A canceled request says nothing about the service, so leave it out.
     let answered = |name, labels: &str| {
-        grown(name, labels) - grown(name, &format!("status='cancelled',{labels}"))
+        increase(name, labels) - increase(name, &format!("status='cancelled',{labels}"))
     };
+
     let buckets = format!("{SECONDS}_bucket");
     let total = answered(REQUESTS, "");
-    let failed = grown(REQUESTS, "status='5xx'");
+    let failed = increase(REQUESTS, "status='5xx'");
     let fast = answered(&buckets, &format!("le='{limit}'"));
     (total > 0.0).then(|| Sli {
         available: (total - failed) / total,

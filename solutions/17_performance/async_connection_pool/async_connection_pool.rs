@@ -23,14 +23,14 @@ pub enum PoolError {
 
 struct Idle {
     connection: Connection,
-    born: Instant,
+    opened_at: Instant,
     since: Instant,
 }
 
 pub struct Pool {
     db: Database,
     config: Config,
-    places: Semaphore,
+    slots: Semaphore,
     idle: Mutex<Vec<Idle>>,
 }
 
@@ -38,10 +38,10 @@ pub struct Pooled<'a> {
     pool: &'a Pool,
     /// An `Option`, so that `drop` can take the connection out.
     connection: Option<Connection>,
-    born: Instant,
+    opened_at: Instant,
     /// Fields are dropped after `drop` runs, so the connection is already idle when the next caller
     /// gets this slot.
-    _place: SemaphorePermit<'a>,
+    _slot: SemaphorePermit<'a>,
 }
 
 impl Pool {
@@ -49,49 +49,56 @@ impl Pool {
         Self {
             db,
             config,
-            places: Semaphore::new(config.max),
+            slots: Semaphore::new(config.max),
             idle: Mutex::default(),
         }
     }
 
     pub async fn get(&self) -> Result<Pooled<'_>, PoolError> {
-        let lend = async {
-            let place = self.places.acquire().await.map_err(|_| PoolError::Closed)?;
-            let (connection, born) = self.reuse_or_open().await?;
+        // The permit frees its slot when it is dropped, so a timeout or a cancellation can't leak
+        // one. The semaphore is fair, which serves callers in FIFO order.
+        let checkout = async {
+            let slot = self.slots.acquire().await.map_err(|_| PoolError::Closed)?;
+            let (connection, opened_at) = self.reuse_or_open().await?;
             Ok(Pooled {
                 pool: self,
                 connection: Some(connection),
-                born,
-                _place: place,
+                opened_at,
+                _slot: slot,
             })
         };
-        timeout(self.config.checkout_timeout, lend)
+
+        timeout(self.config.checkout_timeout, checkout)
             .await
             .map_err(|_| PoolError::Timeout)?
     }
 
     async fn reuse_or_open(&self) -> Result<(Connection, Instant), PoolError> {
         loop {
+            // Take the connection out of the pool before checking it. If this future is dropped
+            // halfway, the connection is closed instead of being reused in an unknown state.
             let Some(mut idle) = self.idle.lock().unwrap().pop() else {
                 break;
             };
-            let young = || idle.born.elapsed() < self.config.max_lifetime;
-            let recent = idle.since.elapsed() < self.config.check_after;
+
+            let is_young = || idle.opened_at.elapsed() < self.config.max_lifetime;
+            let used_recently = idle.since.elapsed() < self.config.check_after;
             // The checks take time, so check the age again afterward.
-            if young()
-                && (recent || idle.connection.ping().await.is_ok())
+            if is_young()
+                && (used_recently || idle.connection.ping().await.is_ok())
                 && idle.connection.reset().await.is_ok()
-                && young()
+                && is_young()
             {
-                return Ok((idle.connection, idle.born));
+                return Ok((idle.connection, idle.opened_at));
             }
         }
+
         let connection = self.db.connect().await.map_err(|_| PoolError::Connect)?;
         Ok((connection, Instant::now()))
     }
 
     pub fn close(&self) {
-        self.places.close();
+        self.slots.close();
         self.idle.lock().unwrap().clear();
     }
 }
@@ -105,6 +112,7 @@ impl Pooled<'_> {
     }
 
     pub fn mark_broken(mut self) {
+        // `self` is dropped here, which frees the slot for a new connection.
         self.connection = None;
     }
 }
@@ -112,11 +120,11 @@ impl Pooled<'_> {
 impl Drop for Pooled<'_> {
     fn drop(&mut self) {
         let mut idle = self.pool.idle.lock().unwrap();
-        let wanted = !self.pool.places.is_closed() && idle.len() < self.pool.config.max_idle;
-        if let Some(connection) = self.connection.take().filter(|_| wanted) {
+        let has_room = !self.pool.slots.is_closed() && idle.len() < self.pool.config.max_idle;
+        if has_room && let Some(connection) = self.connection.take() {
             idle.push(Idle {
                 connection,
-                born: self.born,
+                opened_at: self.opened_at,
                 since: Instant::now(),
             });
         }
