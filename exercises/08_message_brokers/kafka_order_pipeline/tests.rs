@@ -44,6 +44,40 @@ fn no_partition_is_hot() {
 }
 
 #[test]
+fn stock_and_totals_keep_running_sums() {
+    let placed = |order, pieces, cents| Event {
+        order,
+        customer: 2,
+        seller: 0,
+        item: 3,
+        pieces,
+        cents,
+        cancelled: false,
+    };
+    let cancellation = Event {
+        cancelled: true,
+        ..placed(1, 4, 30)
+    };
+
+    for (stage, key, expected) in [(Stock, 3, 6), (Totals, 2, 70)] {
+        let mut world = Script::default();
+        let mut worker = Worker::start(stage, &[]);
+        world.feed(&mut worker, &[placed(1, 4, 30), placed(2, 6, 70)]);
+        world.feed(&mut worker, &[cancellation]);
+
+        let latest = world.written.changes.iter().rfind(|change| change.0 == key);
+        same(
+            &format!(
+                "customer 2 orders 4 of item 3 for 30 cents and 6 for 70, then cancels the first \
+                 order; the latest value of key {key} in the changelog of {stage:?}"
+            ),
+            latest.map(|change| change.1),
+            Some(expected),
+        );
+    }
+}
+
+#[test]
 fn results_are_correct_without_faults() {
     check(&[]);
 }

@@ -1,10 +1,43 @@
 use super::{JobError, Mode, Rejected, Report};
 use std::cell::RefCell;
+use std::mem::ManuallyDrop;
 use std::panic::{self, AssertUnwindSafe};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use turns::{Log, boom, same, settle, start};
 
 type Job = Box<dyn FnOnce() -> usize + Send>;
+
+#[test]
+fn jobs_run_and_return_their_outcomes() {
+    run_without_shutdown("four jobs on two workers", |pool| {
+        let jobs = Jobs::default();
+        let slow = pool.submit(jobs.held(1));
+        let quick = pool.try_submit(Box::new(|| 2));
+        same(
+            "a job that runs while another one is blocked",
+            quick.map(Ticket::wait),
+            Ok(Ok(2)),
+        );
+        same(
+            "a job that panics",
+            pool.submit(Box::new(boom)).map(Ticket::wait),
+            Ok(Err(JobError::Panicked)),
+        );
+        same(
+            "the job after the panic",
+            pool.submit(Box::new(|| 3)).map(Ticket::wait),
+            Ok(Ok(3)),
+        );
+
+        jobs.freed.add(1);
+        same(
+            "the job that was blocked",
+            slow.map(Ticket::wait),
+            Ok(Ok(1)),
+        );
+    });
+}
 
 #[test]
 fn ticket_returns_the_job_result() {
@@ -384,6 +417,31 @@ fn explore(runs: u64, story: &str, scenario: impl Fn() + Send + Sync + 'static) 
         }
     }
     panic::resume_unwind(failure);
+}
+
+/// Runs `scenario` once on a pool with two workers, and leaves them waiting for jobs.
+#[track_caller]
+fn run_without_shutdown(story: &str, scenario: fn(&Pool)) {
+    let finished = Arc::new(AtomicBool::new(false));
+    let flag = finished.clone();
+    let run = || {
+        explore(1, story, move || {
+            let pool = ManuallyDrop::new(Pool::new(2, 3));
+            scenario(&pool);
+            settle();
+
+            println!("The jobs have passed. Expect a deadlock report for the idle workers.");
+            flag.store(true, Ordering::SeqCst);
+        });
+    };
+
+    // The scheduler reports the idle workers as a deadlock, which is only a failure if the scenario
+    // didn't reach its end.
+    if let Err(failure) = panic::catch_unwind(AssertUnwindSafe(run))
+        && !finished.load(Ordering::SeqCst)
+    {
+        panic::resume_unwind(failure);
+    }
 }
 
 /// Your pool, with its calls tracked.

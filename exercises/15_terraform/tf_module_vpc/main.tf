@@ -14,6 +14,8 @@
 # 5. Validations reject fewer than 2 zones, more than 4, and duplicate zones. They also reject a
 #    `cidr` that isn't a valid block from /16 to /20. Only IPv4 is tested.
 #
+# You need these resources and arguments:
+#
 #     aws_vpc                       cidr_block
 #     aws_subnet                    vpc_id, availability_zone, cidr_block
 #     aws_internet_gateway          vpc_id

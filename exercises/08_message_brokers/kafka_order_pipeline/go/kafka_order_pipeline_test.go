@@ -61,6 +61,37 @@ func TestKeysSpreadTheLoadAndKeepOrdersTogether(t *testing.T) {
 	}
 }
 
+func TestStockAndTotalsKeepRunningSums(t *testing.T) {
+	const story = "customer 2 orders 4 of item 3 for 30 cents and 6 for 70, then cancels the first order"
+	first := Event{Order: 1, Customer: 2, Item: 3, Quantity: 4, Cents: 30}
+	second := Event{Order: 2, Customer: 2, Item: 3, Quantity: 6, Cents: 70}
+
+	checkSum := func(stage Stage, key, expected int64) {
+		c := newCluster(t, rand.New(rand.NewPCG(1, 0)))
+		for _, event := range []Event{first, second, canceled(first)} {
+			c.produce(inputs[stage], event)
+		}
+
+		var sums []int64
+		for _, p := range c.topics[inputs[stage]] {
+			// A fetch may return only one of the three events.
+			for range 3 {
+				p.poll(stage)
+			}
+			for _, change := range slices.Backward(p.changelog) {
+				if change.Key == key {
+					sums = append(sums, change.Value)
+					break
+				}
+			}
+		}
+		what := fmt.Sprintf("the sums for ID %d in the %s stage's changelog after %s", key, stage, story)
+		check.Equal(t, what, sums, []int64{expected})
+	}
+	checkSum(Stock, 3, 6)
+	checkSum(Totals, 2, 70)
+}
+
 func TestAnOrderIsPaidOnceUntilItIsCanceled(t *testing.T) {
 	for _, order := range []Event{{Order: 1, Customer: 2, Item: 3, Quantity: 4, Cents: 30}, {Quantity: 1}} {
 		runInManyBatchSizes(t, order)

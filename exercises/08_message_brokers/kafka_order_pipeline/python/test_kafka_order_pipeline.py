@@ -39,6 +39,21 @@ class Tests(TestCase):
                 True,
             )
 
+    def test_stock_and_totals_keep_running_sums(self):
+        first, second = Event(1, 2, 0, 3, 4, 30), Event(2, 2, 0, 3, 6, 70)
+        what = "customer 2 orders 4 of item 3 for 30 cents and 6 for 70, then cancels the first"
+        for stage, key, wanted in [("stock", 3, 6), ("totals", 2, 70)]:
+            pipeline = Pipeline()
+            for batch in ([first, second], [replace(first, cancelled=True)]):
+                for event in batch:
+                    pipeline.produce(INPUTS[stage], event)
+                for number in range(len(pipeline.logs[INPUTS[stage]])):
+                    pipeline.poll(stage, number, [])
+
+            latest = [{r.key: r.value for r in log} for log in pipeline.logs[f"{stage}-changelog"]]
+            sums = [partition[key] for partition in latest if key in partition]
+            expect(f"{what}\nthe sums for key {key} across {stage}-changelog", sums, [wanted])
+
     def test_an_order_is_paid_once_until_it_is_canceled(self):
         for story in ("+4", "+4 +4", "+1 +1 -1", "-4 +4 -4 -4 +4"):
             check(story)

@@ -2,6 +2,7 @@ import thread_scheduler  # This patches `threading`, so it has to come before th
 
 # isort: split
 import traceback
+from contextlib import suppress
 from functools import partial
 from itertools import product
 from threading import Event, Thread, current_thread
@@ -17,7 +18,38 @@ schedules = partial(thread_scheduler.explored, worker_pool_bounded)
 with_stalls = thread_scheduler.with_stalls(worker_pool_bounded)
 
 
+class Passed(Exception):
+    """Ends a test before the scheduler can report the idle workers as a thread leak."""
+
+
+def without_shutdown(test):
+    """Runs a test under one schedule, and leaves the pool's workers waiting for jobs."""
+
+    def scenario(self):
+        test(self)
+        raise Passed
+
+    def run(self):
+        with suppress(Passed):
+            thread_scheduler.explore(partial(scenario, self), worker_pool_bounded, 1)
+
+    return run
+
+
 class Tests(TestCase):
+    @without_shutdown
+    def test_jobs_run_and_return_their_outcomes(self):
+        pool, gate = Pool(2, 3), Event()
+        slow = pool.submit(lambda: gate.wait() and 1)
+        expect("a job that runs while another is blocked", pool.try_submit(lambda: 2).wait(), 2)
+
+        failing = pool.submit(partial(fail, SystemExit))
+        expect("waiting for a job that fails", outcome(failing.wait), "raises SystemExit")
+        expect("the job after the failure", pool.submit(lambda: 3).wait(), 3)
+
+        gate.set()
+        expect("the job that was blocked", slow.wait(), 1)
+
     @schedules(4)
     def test_tickets_return_the_values(self):
         pool, values = Pool(2, 2), [7, None, 0, ValueError("returned, not raised")]
