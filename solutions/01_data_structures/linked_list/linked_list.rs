@@ -39,7 +39,8 @@ impl<T> List<T> {
     pub fn reverse(&mut self) {
         let mut rest = self.head.take();
         while let Some(mut node) = rest {
-            // Detach the rest first, because the next line overwrites the only link to it.
+            // Save the rest first, because pointing this node backward overwrites the only link to
+            // it.
             rest = node.next.take();
             node.next = self.head.take();
             self.head = Some(node);
@@ -53,7 +54,8 @@ impl<T> List<T> {
         loop {
             match link {
                 None => break,
-                // The link now points to the next node, which hasn't been checked yet.
+                // Don't advance after a removal, because the link then points to the next node,
+                // which hasn't been checked yet.
                 Some(node) if !keep(&node.value) => *link = node.next.take(),
                 Some(node) => link = &mut node.next,
             }
