@@ -178,6 +178,8 @@ pub mod linux {
         loop {
             let now = clock.now();
 
+            // Read the ready reports before reaping, so that a worker that became ready and then
+            // exited doesn't count as a failed start.
             while let Some(pid) = ready.take() {
                 pool.mark_ready(pid);
             }

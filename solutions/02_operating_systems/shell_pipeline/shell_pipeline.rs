@@ -49,8 +49,9 @@ pub mod linux {
                 libc::signal(libc::SIGPIPE, libc::SIG_DFL);
             })?);
 
-            // The parent closes its copies of both of this stage's pipe ends here. An open write
-            // end would prevent EOF, and an open read end would prevent SIGPIPE.
+            // The parent's copies of this stage's pipe ends are closed as they drop: the old
+            // `stdin` here, and `stdout` at the end of the iteration. An open write end would
+            // prevent EOF, and an open read end would prevent SIGPIPE.
             stdin = reader;
         }
         Ok(stdin)
