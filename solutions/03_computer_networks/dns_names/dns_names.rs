@@ -110,7 +110,7 @@ impl NameWriter {
                 return;
             }
 
-            // A pointer can't reach a suffix that starts any later.
+            // A pointer's offset has only 14 bits, so it can't reach a suffix beyond that.
             if message.len() <= MAX_POINTER_OFFSET {
                 self.seen.insert(suffix.clone(), message.len() as u16);
             }

@@ -97,6 +97,7 @@ impl Table {
 
 /// Returns the size of an entry (RFC 7541, section 4.1).
 fn entry_size(header: &Header) -> usize {
+    // The 32 bytes are the RFC's estimate of the memory overhead of storing an entry.
     header.0.len() + header.1.len() + 32
 }
 

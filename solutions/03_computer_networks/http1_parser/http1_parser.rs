@@ -119,7 +119,8 @@ impl RequestParser {
                         self.buffer.drain(..CRLF.len());
                     }
 
-                    // If the request line hasn't ended yet, it's the target that is too long.
+                    // Choose the status in case the head turns out to be too long. If even the
+                    // request line exceeds the limit, it's 414 URI Too Long instead of 431.
                     let status = match find(&self.buffer, CRLF) {
                         Some(at) if at + CRLF.len() <= MAX_HEAD => 431,
                         _ => 414,

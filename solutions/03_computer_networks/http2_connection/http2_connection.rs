@@ -496,7 +496,8 @@ impl Conn {
             }
         };
 
-        // An error on a stream resets only that stream.
+        // An error in the connection's window is fatal, but one in a stream's window resets only
+        // that stream.
         if stream == 0 {
             return Err(code);
         }

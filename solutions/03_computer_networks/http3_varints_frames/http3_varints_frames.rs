@@ -98,7 +98,8 @@ impl H3Reader {
             (Stage::Start | Stage::Body, HEADERS) => {}
             // DATA isn't buffered, so it may have any length.
             (Stage::Body, DATA) => return Ok(()),
-            // The types up to 9 include those that only HTTP/2 has.
+            // Every type up to 9 is either defined in HTTP/3 or reserved because HTTP/2 used it, so
+            // none of them may be skipped as unknown.
             (_, 0..=9 | MAX_PUSH_ID) => return Err(FrameUnexpected),
             // Skipping unknown types is what allows the protocol to be extended.
             _ => return Ok(()),

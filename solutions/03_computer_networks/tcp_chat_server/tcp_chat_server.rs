@@ -124,7 +124,8 @@ fn next_line(reader: &mut impl BufRead) -> io::Result<Option<Option<String>>> {
     let mut line = Vec::new();
     let mut too_long = false;
 
-    // An oversized line is read in chunks of this size, and only the last chunk is kept.
+    // Read at most `LIMIT` bytes at a time, and discard the chunks of an oversized line, so that a
+    // client can't fill our memory by never ending its line.
     while reader.take(LIMIT as u64).read_until(b'\n', &mut line)? == LIMIT && !line.ends_with(b"\n")
     {
         too_long = true;
@@ -144,7 +145,8 @@ fn next_line(reader: &mut impl BufRead) -> io::Result<Option<Option<String>>> {
 
 /// Writes lines from an outbox until the channel closes, then closes the connection.
 fn write_lines(mut stream: &TcpStream, lines: Receiver<String>) {
-    // Only this thread blocks on the client's socket, so a slow client delays nobody else.
+    // Only this thread writes to the client's socket, and it holds no lock, so a slow client delays
+    // nobody else.
     for line in lines {
         if stream.write_all(line.as_bytes()).is_err() {
             break;

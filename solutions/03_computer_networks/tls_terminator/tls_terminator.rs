@@ -176,7 +176,7 @@ fn downstream(
     let mut buf = [0; BUFFER_LEN];
     loop {
         let n = upstream.read(&mut buf).inspect_err(|_| {
-            // Don't send close_notify, because the client's response is incomplete.
+            // Don't send close_notify, or the client would take a truncated response as complete.
             wake::shutdown(&client, Shutdown::Both);
         })?;
 

@@ -262,6 +262,7 @@ fn admit(head: &Head, config: &Config) -> Result<Response, Response> {
 /// Returns the payload of the close frame to send to it, if any.
 fn session(shared: &Shared, id: u64, mut stream: &TcpStream, rest: Vec<u8>) -> Option<Vec<u8>> {
     let mut reader = MessageReader::new(MAX_MESSAGE);
+    // The read that completed the HTTP request may also have returned the first frames.
     reader.feed(&rest);
     let mut buffer = [0; 16_384];
     loop {

@@ -272,7 +272,8 @@ fn parse_close(payload: Vec<u8>) -> Result<Incoming, CloseCode> {
         [high, low, reason @ ..] => (u16::from_be_bytes([*high, *low]), reason),
     };
 
-    // The other codes are reserved. For example, 1006 reports a lost connection and is never sent.
+    // The other codes are reserved or out of range. For example, 1006 reports a lost connection and
+    // is never sent.
     if !matches!(code, 1000..=1003 | 1007..=1014 | 3000..=4999) {
         return Err(PROTOCOL_ERROR);
     }
