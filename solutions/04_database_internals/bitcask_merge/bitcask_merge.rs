@@ -64,7 +64,8 @@ impl Bitcask {
         }
 
         // An older segment may still hold a deleted key. Without the tombstone, `open` would bring
-        // that value back. A key that has been written again no longer needs one.
+        // that value back. If the key has been written again, drop its tombstone, which could
+        // otherwise end up after the new value and delete it.
         if range.start > 0 {
             tombstones.retain(|key, _| !self.index.contains_key(key));
             bytes.extend(tombstones.into_values().flatten());

@@ -136,8 +136,8 @@ impl Mvcc {
             // An uncommitted version (`at` is `None`) acts as its transaction's row lock.
             Some(last) if last.at.is_none() && last.by != tx => return Err(Refused::WouldBlock),
             Some(last) if last.at.is_none() => last.value = value,
-            // The first committer wins. Overwriting a version that this snapshot can't see would be
-            // a lost update.
+            // The first updater wins. Overwriting a version that this snapshot can't see could
+            // cause a lost update.
             Some(last) if last.at > Some(open.began) && open.level != Level::ReadCommitted => {
                 return Err(Refused::Conflict);
             }

@@ -13,8 +13,9 @@ pub enum Failure {
     Database(postgres::Error),
 }
 
-/// Only these errors mean that the transaction was rolled back and may succeed next time. After a
-/// lost connection, it may have committed, and a retry would apply it twice.
+/// These two errors mean that the transaction was rolled back because of a concurrent one, so it
+/// may succeed next time. After a lost connection, it may have committed, and a retry could apply
+/// it twice.
 fn is_retryable(error: &postgres::Error) -> bool {
     let retryable = [
         SqlState::T_R_DEADLOCK_DETECTED,

@@ -7,8 +7,9 @@ pub const BATCH: i64 = 100;
 /// Runs statements that need an ACCESS EXCLUSIVE lock, without stalling the sessions behind them.
 fn alter(client: &mut Client, sql: &str, retry: &mut dyn FnMut() -> bool) -> Result<(), Error> {
     loop {
-        // While a statement waits for its lock, all later queries on the table queue behind it.
-        // The statements of one batch share a transaction, so `SET LOCAL` ends with the batch.
+        // While a statement waits for its lock, all later queries on the table queue behind it, so
+        // a short `lock_timeout` limits the stall. The statements of one batch share a transaction,
+        // so `SET LOCAL` ends with the batch.
         match client.batch_execute(&format!("SET LOCAL lock_timeout = '50ms'; {sql}")) {
             Err(error) if error.code() == Some(&SqlState::LOCK_NOT_AVAILABLE) && retry() => {
                 continue;
@@ -34,8 +35,9 @@ pub fn backfill(client: &mut Client) -> Result<(), Error> {
             return Ok(());
         };
 
-        // Each update is its own transaction, so row locks are held briefly. It checks for NULL
-        // itself, because the application may have set `cents` since the query above.
+        // Each update is its own transaction, so row locks are held briefly. `cents IS NULL`
+        // protects the application's values, because PostgreSQL rechecks the condition after
+        // waiting for a locked row.
         let sql =
             "UPDATE orders SET cents = total * 100 WHERE id > $1 AND id <= $2 AND cents IS NULL";
         client.execute(sql, &[&last_id, &batch_end])?;
@@ -67,6 +69,8 @@ pub fn create_index(client: &mut Client) -> Result<(), Error> {
         client.batch_execute("DROP INDEX CONCURRENTLY orders_cents")?;
     }
 
+    // `CONCURRENTLY` doesn't block writers. It can't run inside a transaction block, so it needs a
+    // batch of its own.
     client.batch_execute("CREATE INDEX CONCURRENTLY IF NOT EXISTS orders_cents ON orders (cents)")
 }
 

@@ -51,6 +51,8 @@ impl Engine {
         } else {
             disk.create("log")?
         };
+        // Syncing a new file doesn't make its directory entry durable, so a crash could still lose
+        // the whole log.
         disk.sync_dir()?;
         let mut engine = Engine {
             log,
