@@ -87,6 +87,7 @@ impl Worker {
             )?;
 
             for entry in &claimed.ids {
+                // This count is from before the claim, which is itself another delivery.
                 if pending.times_delivered >= MAX_DELIVERIES {
                     // Add before acknowledging, so that a crash in between can't lose the entry.
                     // With `*`, Redis generates the ID.

@@ -132,7 +132,7 @@ impl WriteBack {
         };
 
         // Replace a pending write in place. If it moved to the back, a key that is written often
-        // would never be flushed.
+        // might never be flushed.
         match self.dirty.iter_mut().find(|older| older.key == key) {
             Some(older) => *older = write,
             None => self.dirty.push(write),
