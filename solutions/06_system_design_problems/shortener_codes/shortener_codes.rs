@@ -42,6 +42,7 @@ impl Codes {
 
         let mut number = 0;
         for byte in code.bytes() {
+            // `DIGITS` is in ASCII order, so a binary search works.
             let digit = DIGITS.binary_search(&byte).ok()?;
             number = number * BASE + digit as u64;
         }

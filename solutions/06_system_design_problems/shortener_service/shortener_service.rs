@@ -117,7 +117,8 @@ async fn create(
         .db
         .transaction_with_behavior(rusqlite::TransactionBehavior::Immediate)?;
 
-    // A retry gets the original response, and doesn't count against the rate limit.
+    // A retry gets the original response, and doesn't count against the rate limit. A missing key
+    // is bound as NULL, which matches no row.
     let sql = "SELECT request = ?, code FROM requests WHERE owner = ? AND key = ?";
     let earlier = tx.query_row(sql, (&request, owner, key), |row| {
         Ok((row.get(0)?, row.get(1)?))
