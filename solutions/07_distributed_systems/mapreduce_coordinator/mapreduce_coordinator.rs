@@ -116,7 +116,7 @@ impl Coordinator {
     }
 
     pub fn complete(&mut self, attempt: u64, now: u64) -> bool {
-        // Expire first, because the task of an expired attempt may have been reassigned.
+        // Expire first, because this attempt's lease may have run out since the last call.
         self.expire(now);
         let Some(winner) = self.live.remove(&attempt) else {
             return false;

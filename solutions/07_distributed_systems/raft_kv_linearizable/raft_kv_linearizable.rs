@@ -98,6 +98,7 @@ impl Server {
 
         if request.op != Op::Get {
             raft.propose(Some(request.clone()));
+            // Log indexes start at 1, so the length is the new entry's index.
             self.writes.entry(raft.log.len()).or_default().push(request);
             return None;
         }
