@@ -5,6 +5,7 @@ pub const SCHEMA: &str = "
     CREATE TABLE monthly (key TEXT PRIMARY KEY, cents INTEGER);
     CREATE TABLE bookmarks (name TEXT PRIMARY KEY, position INTEGER);
     INSERT INTO bookmarks VALUES ('balances', 0), ('monthly', 0);";
+
 #[derive(Clone, Debug)]
 pub struct Event {
     pub position: i64,
@@ -114,6 +115,7 @@ pub fn rebuild_step(db: &mut Connection, log: Log, view: View, limit: usize) -> 
     // transaction, so readers see either the old view or the new one.
     let caught_up = shadow_position >= bookmark(&tx, table)?;
     if caught_up {
+        // `OR REPLACE` deletes the view's old checkpoint when the shadow's row takes its name.
         tx.execute_batch(&format!(
             "DROP TABLE {table};
              ALTER TABLE {shadow} RENAME TO {table};

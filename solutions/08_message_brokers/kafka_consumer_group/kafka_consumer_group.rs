@@ -75,7 +75,8 @@ impl Coordinator {
     }
 
     pub fn join(&mut self, name: &str, topics: Topics, now: u64) {
-        // A follower that rejoins with the same topics can keep its assignment.
+        // A follower that rejoins with the same topics can keep its assignment. The leader may be
+        // rejoining to change the plan, for example because a topic has new partitions.
         let old_topics = self.members.get(name).map(|member| &member.topics);
         let topics_changed = old_topics != Some(&topics);
         if topics_changed || self.leader() == Some(name) {

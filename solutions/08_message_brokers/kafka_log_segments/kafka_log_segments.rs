@@ -39,7 +39,7 @@ impl Segment {
             index.add(&record, size);
         }
 
-        // New records must not land behind the invalid bytes, where the next scan would miss them.
+        // Cut off the invalid bytes, or the next scan would miss the records appended after them.
         if index.bytes < bytes.len() as u64 {
             file.truncate(index.bytes)?;
         }
@@ -158,7 +158,8 @@ impl Log {
 
         while let Some(oldest) = self.sealed.first() {
             newer_bytes -= oldest.index.bytes;
-            // Keep a segment only if it is recent enough and the size limit has room for it.
+            // Stop at a segment that is recent enough and that the log needs in order to reach
+            // `keep_bytes`. The log can therefore stay above that size.
             if oldest.index.max_timestamp >= cutoff && newer_bytes < keep_bytes {
                 break;
             }

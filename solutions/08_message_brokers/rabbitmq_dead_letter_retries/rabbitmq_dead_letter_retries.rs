@@ -74,7 +74,8 @@ async fn park(channel: &Channel, queue: &str, delivery: &Delivery) -> Result<boo
         .basic_publish("".into(), queue.into(), options, &delivery.data, properties)
         .await?;
 
-    // An ack that carries a returned message means that the queue doesn't exist.
+    // Only a plain ack counts. A full queue can cause a nack, and an ack that carries a returned
+    // message means that the queue doesn't exist.
     Ok(matches!(confirm.await?, Confirmation::Ack(None)))
 }
 
@@ -123,7 +124,8 @@ pub async fn settle(
         Outcome::Processed => true,
         Outcome::TransientFailure if attempt < MAX_ATTEMPTS => false,
         Outcome::TransientFailure | Outcome::PermanentFailure => {
-            // If parking fails, the message goes through `retry` again instead of being lost.
+            // Park before acknowledging, so that a crash in between can't lose the message. If the
+            // broker doesn't accept the copy, the original goes through `retry` again.
             park(channel, &queues.parked, delivery).await?
         }
     };
