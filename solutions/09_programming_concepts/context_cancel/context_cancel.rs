@@ -154,7 +154,7 @@ impl Context {
         });
 
         let mut state = child.lock();
-        // If the child is already done, nothing would ever remove these links.
+        // If the child is already done, `finish` has missed these links, so let them drop instead.
         if state.reason.is_none() {
             state.parent = Some(registration);
             state.timer = timer;

@@ -94,6 +94,8 @@ impl Default for Executor {
     }
 }
 
+// A waker must be `Send`, and the futures aren't, so the waker holds only the task's ID and a way
+// to enqueue it.
 impl Wake for Signal {
     fn wake(self: Arc<Self>) {
         // One atomic swap, so that racing wakeups enqueue the task only once.

@@ -43,6 +43,8 @@ impl Shared {
     }
 
     fn push(&self, queue: &Mutex<VecDeque<Job>>, job: Job) {
+        // Count and enqueue the job under one lock, so that it can't finish before it is counted
+        // and a worker can't wake up before the job is in the queue.
         self.announce(|news| {
             news.unfinished += 1;
             queue.lock().unwrap().push_back(job);
@@ -127,7 +129,8 @@ impl Worker {
             return own;
         }
 
-        // Steal the oldest job, which tends to be the largest in divide-and-conquer work.
+        // Try the shared queue, and then steal. A deque's oldest job tends to be its largest in
+        // divide-and-conquer work.
         let others = deques[self.index + 1..].iter().chain(&deques[..self.index]);
         std::iter::once(queue)
             .chain(others)
