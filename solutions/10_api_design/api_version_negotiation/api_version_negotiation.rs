@@ -89,7 +89,8 @@ pub fn apply_v1(order: &mut Order, body: OrderV1) {
 
 /// `version` is the result of `negotiate`.
 pub fn add_headers(headers: &mut HeaderMap, path: &str, version: Option<Version>) {
-    // Without `Vary`, a shared cache could serve one version to a client of the other.
+    // Without `Vary`, a shared cache could serve one version to a client of the other. Unlike
+    // `insert`, `append` keeps the values that the handler has set.
     if path_version(path).is_none() {
         headers.append("vary", HeaderValue::from_static("Accept"));
     }

@@ -38,7 +38,7 @@ pub fn validate(claims: &Value, policy: &Policy, typ: &str, now: u64) -> Option<
     let is_current =
         nbf.saturating_sub(policy.leeway) <= now && now < exp.saturating_add(policy.leeway);
 
-    // Without the audience check, a token for any other service would work here too.
+    // Without the audience check, the issuer's tokens for other services would work here too.
     let is_for_us = match &claims["aud"] {
         Value::Array(audiences) => audiences.iter().any(|aud| aud == policy.audience),
         audience => audience == policy.audience,

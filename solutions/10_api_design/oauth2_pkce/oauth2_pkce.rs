@@ -161,7 +161,7 @@ fn redeem<'a>(server: &Server, params: &'a Params) -> Result<&'a str, &'static s
 
     let mut grants = server.grants.lock().unwrap();
     let grant = grants.get_mut(code).ok_or("invalid_grant")?;
-    // A second use means that the code has leaked, so revoke the token that was issued for it.
+    // A second use suggests that the code has leaked, so revoke the token that was issued for it.
     if grant.used {
         grant.revoked = true;
         return Err("invalid_grant");
