@@ -82,6 +82,7 @@ impl Shop {
             let result = timeout_at(deadline, attempt)
                 .await
                 .unwrap_or(Err(Unavailable));
+            // `Ok(None)` counts as a success, because a healthy service can say no.
             breaker.record(result.is_ok());
             if result.is_ok() {
                 return result;

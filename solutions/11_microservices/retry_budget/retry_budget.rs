@@ -43,7 +43,7 @@ impl Attempt {
         match self.outcome {
             // The server didn't process the request, so even a POST is safe to repeat.
             Outcome::NotConnected | Outcome::Status(429) => true,
-            // The request may have taken effect, so repeating it must be harmless.
+            // The request may have taken effect, so retry only if repeating it is harmless.
             Outcome::TimedOut | Outcome::Status(500 | 502..=504) => idempotent || self.has_key,
             Outcome::Status(_) => false,
         }

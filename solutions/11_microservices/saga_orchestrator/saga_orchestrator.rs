@@ -104,7 +104,8 @@ impl Orchestrator {
         (orchestrator, effects)
     }
 
-    /// Moves an order to a task. The new serial gives the command a new ID.
+    /// Moves an order to a task. The new serial gives the command a new ID, which even a retry
+    /// needs, because a service would respond to the old ID with the same failure.
     fn enter(&mut self, order: u64, task: Task, now: u64) -> Vec<Effect> {
         let serial = self.states.get(&order).map_or(1, |state| state.serial + 1);
         let state = State {

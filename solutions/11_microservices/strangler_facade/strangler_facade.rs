@@ -80,6 +80,7 @@ impl Facade {
             return Err(Down);
         }
 
+        // The kill switch selects the default rollout, which is 0 percent with shadowing off.
         let rollout = match self.rollouts.get(request.route) {
             Some(&rollout) if !self.killed => rollout,
             _ => Rollout::default(),
