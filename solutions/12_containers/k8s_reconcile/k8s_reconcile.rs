@@ -51,7 +51,8 @@ impl Controller {
             !expectation.is_observed(cache) && now - written_at < EXPECTATION_TIMEOUT
         });
 
-        // The owner decides, not the labels, because another set's pods may match the selector too.
+        // Labels only decide which orphans to adopt. Any other pod counts by its owner, because
+        // another set's pods may match the selector too.
         let mut pods = Vec::new();
         for pod in cache.iter().filter(|pod| is_active(pod)) {
             if pod.owner.is_none() && selects(set, pod) {

@@ -83,8 +83,8 @@ fn request(pod: &Pod, resource: fn(Resources) -> u64) -> u64 {
     running.max(largest_init)
 }
 
-/// Adds up the percentages of CPU and memory that would remain free, which favors the least loaded
-/// node. Returns `None` if the pod doesn't fit.
+/// Adds up the percentages of CPU and memory that would remain unrequested, which favors the least
+/// allocated node. Returns `None` if the pod doesn't fit.
 fn score(pod: &Pod, node: &Node) -> Option<u64> {
     let percent_free = |resource: fn(Resources) -> u64| {
         let pods = node.pods.iter().chain([pod]);
