@@ -62,8 +62,8 @@ impl<W: Write> Logger<W> {
         let mut event = Value::Object(event);
         redact(&mut event);
 
-        // Format before taking the lock, so that other threads wait only for the write. A single
-        // write keeps their lines from being interleaved.
+        // Format before taking the lock, so that other threads wait only for the write. Holding the
+        // lock for the whole line keeps their lines from being interleaved.
         let line = format!("{event}\n");
         self.out.lock().unwrap().write_all(line.as_bytes())
     }

@@ -103,7 +103,7 @@ impl Stack {
         self.scraper.tick(now, targets, &mut self.store).await;
         let report = self.runner.tick(now, &self.store);
 
-        // A rule that fails can't fire, so the failure itself has to alert someone.
+        // A broken rule can't detect new problems, so the failure itself has to alert someone.
         let mut alerts = report.firing;
         for name in report.failed {
             alerts.insert(Labels::from([

@@ -46,7 +46,7 @@ impl Counter {
 
     /// Returns whether the amount was accepted.
     pub fn add(&self, amount: f64) -> bool {
-        // Every comparison with NaN is false.
+        // This rejects NaN too, because `NaN >= 0.0` is false.
         let accepted = amount >= 0.0;
         if accepted {
             self.0.add(amount);
@@ -89,7 +89,8 @@ impl Histogram {
         let bounds = self.bounds.iter().map(f64::to_string);
         let (mut text, mut total) = (String::new(), 0);
 
-        // Read each count once, so that the lines are consistent with each other.
+        // Read each count once and take `_count` from the same total, so that it equals the `+Inf`
+        // bucket even while other threads observe values.
         for (bound, count) in bounds.chain(["+Inf".into()]).zip(&self.counts) {
             total += count.load(Relaxed);
             let labels = [labels, &[("le".into(), bound)]].concat();

@@ -103,7 +103,7 @@ pub fn sli(before: &Page, after: &Page, limit: f64) -> Option<Sli> {
         let series = format!("{name}{{{labels}}}");
         after.sum(&series).unwrap_or(0.0) - before.sum(&series).unwrap_or(0.0)
     };
-    // A canceled request says nothing about the service, so leave it out.
+    // A canceled request has no outcome, so it counts as neither a success nor a failure.
     let answered = |name, labels: &str| {
         increase(name, labels) - increase(name, &format!("status='cancelled',{labels}"))
     };
