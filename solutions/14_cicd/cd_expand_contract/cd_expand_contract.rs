@@ -50,7 +50,7 @@ pub fn plan() -> Vec<Step> {
         Step::Backfill,
         Step::Deploy(V3),
         Step::Retire(V2),
-        // V2 was the last release that read `name`.
+        // V2 was the last release that read `name`, so V4 can now stop writing it.
         Step::Deploy(V4),
         Step::Retire(V3),
         // V3 still wrote `name`, so the column can go only now.

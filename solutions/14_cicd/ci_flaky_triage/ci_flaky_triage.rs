@@ -30,7 +30,8 @@ pub fn classify(history: &[TestRun]) -> BTreeMap<String, Verdict> {
 /// Classifies one test, given the commit of each of its passes and failures.
 fn verdict(passes: &[u32], failures: &[u32]) -> Verdict {
     let passed = BTreeSet::from_iter(passes);
-    // Only different results on the same commit prove that the code isn't the cause.
+    // Only different results on the same commit prove that a test is flaky. Across commits, a code
+    // change could explain them.
     let flaked = failures.iter().any(|commit| passed.contains(commit));
 
     // `None` is less than any `Some`, so if the test never passed, every failure is in the streak.
@@ -102,8 +103,9 @@ pub fn shard(tests: &[(&str, Option<u32>)], n: usize) -> Vec<Vec<String>> {
         .map(|&(name, millis)| (name, millis.map_or(default_millis, u64::from)))
         .collect();
 
-    // Place the longest test first, each on the lightest shard (LPT), which stays within 4/3 of the
-    // optimum. The name breaks ties, so every runner computes the same split.
+    // Longest processing time first (LPT): put each test, longest first, on the lightest shard.
+    // That stays within 4/3 of the optimum. The name breaks ties, so every runner computes the same
+    // split.
     tests.sort_by_key(|&(name, millis)| (Reverse(millis), name));
 
     let mut shards = vec![Vec::new(); n];
