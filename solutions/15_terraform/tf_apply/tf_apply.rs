@@ -53,8 +53,8 @@ fn apply_change(
                 Err(error) => return Ok(Outcome::Failed(error)),
             };
 
-            // Save the ID right away, so that a crash can't leave the object untracked. It stays
-            // tainted until it is configured.
+            // Save the ID right away, so that the object is tracked even if `configure` fails or
+            // the run is killed during it. The object stays tainted until it is configured.
             record(state, store, address, Some(Object { id, tainted: true }))?;
             retry(clock, || cloud.configure(id)).map(|()| Some(Object { id, tainted: false }))
         }

@@ -117,7 +117,7 @@ pub fn graph(body: &Body) -> BTreeMap<String, BTreeSet<String>> {
             }
         }
 
-        // Local values aren't nodes of the graph.
+        // The result lists only resources and data sources, so drop the local values.
         dependencies.retain(|name| !locals.contains_key(name));
         graph.insert(address.join("."), dependencies);
     }

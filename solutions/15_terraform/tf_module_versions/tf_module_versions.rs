@@ -61,6 +61,7 @@ fn parse_condition(text: &str) -> Option<(Operator, Version)> {
     // `Version` needs all three numbers, so fill in the missing ones with zeros.
     let padding = ".0".repeat(VERSION_PARTS - numbers);
     let version = Version::parse(&format!("{version}{padding}")).ok()?;
+    // `Version::parse` accepts build metadata, such as `+linux`, but a constraint can't have any.
     version.build.is_empty().then_some((operator, version))
 }
 
@@ -77,7 +78,8 @@ impl Constraint {
     }
 
     pub fn allows(&self, version: &Version) -> bool {
-        // A prerelease is opt-in, so a range alone never selects one.
+        // A prerelease is opt-in, so a range alone never selects one. Finding any `=` is enough
+        // here, because the check below requires it to name this exact version.
         let is_pinned = self
             .conditions
             .iter()
