@@ -112,7 +112,8 @@ impl SecondFactor {
         self.check_unlocked(now)?;
 
         // Allow one step of clock drift in each direction, but never a step that has been used, so
-        // that an intercepted code can't be replayed.
+        // that an intercepted code can't be replayed. If two steps happen to have the same code,
+        // `rfind` picks the later one, which uses up both.
         let step = now / STEP;
         let first = step.saturating_sub(1).max(self.first_unused_step);
         let is_match = |step: &u64| same(code, &hotp(&self.key, *step, Alg::Sha1, DIGITS));
