@@ -122,8 +122,8 @@ impl Table {
         };
         let items = partitions.get(partition).into_iter();
 
-        // Resume from a key rather than an offset, so that writes between pages can't make the
-        // query skip or repeat an item.
+        // Resume from a key rather than an offset, so that a write between pages can't shift the
+        // start of the next page.
         let start = read.start.as_ref().map(position);
         let start = start.as_ref().map_or(Unbounded, Excluded);
 
@@ -142,6 +142,7 @@ impl Table {
             Some(key) => self.table.range(&key.customer..),
             None => self.table.range::<PartitionKey, _>(..),
         };
+        // A position includes the partition key, so this bound skips nothing in later partitions.
         let after = (start.as_ref().map_or(Unbounded, Excluded), Unbounded);
         let range = partitions.flat_map(|(_, items)| items.range(after));
         read_page(range.map(|(_, item)| item), Source::Table, read)

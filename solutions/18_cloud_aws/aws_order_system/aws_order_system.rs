@@ -156,7 +156,8 @@ fn transact(aws: &Aws, transition: Value, stock: Value) -> Result<(), Error> {
     ok_if_already_done(aws.dynamodb("TransactWriteItems", both))
 }
 
-/// A failed condition on the order means that an earlier attempt already did the work.
+/// A failed condition on the order means that an earlier attempt already did the work. In a
+/// transaction, the order's update comes first, so only the first reason counts.
 fn ok_if_already_done(result: Result<Value, Error>) -> Result<(), Error> {
     let Err(error) = result else { return Ok(()) };
     match error.reasons.first().unwrap_or(&error.code).as_str() {

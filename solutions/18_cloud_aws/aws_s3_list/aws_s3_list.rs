@@ -42,12 +42,13 @@ pub fn list_objects(bucket: &dyn Bucket, query: &ListQuery) -> ListPage {
         from = Vec::from(result);
         from.push(if folder.is_some() { 0xFF } else { 0 });
 
-        // The first key found may be `last` itself, or be in a folder that sorts before it.
+        // The first result may be `last` itself, or a folder that sorts before it.
         if result <= last {
             continue;
         }
 
-        // Return a token only after finding one more result, so the next page is never empty.
+        // A full page may also be the last one, so return a token only after finding one more
+        // result.
         let result_count = page.keys.len() + page.common_prefixes.len();
         if result_count == query.max_keys.min(MAX_PAGE_SIZE) {
             page.next_token = Some(last.into());

@@ -73,6 +73,7 @@ fn canonical_path(path: &str) -> String {
         match segment {
             "" | "." => {}
             ".." => _ = segments.pop(),
+            // The path is already percent-encoded, and SigV4 requires encoding it again.
             name => segments.push(encode(name)),
         }
     }
@@ -160,6 +161,7 @@ pub fn verify(request: &Request, signer: &Signer, now: u64) -> Result<(), Denied
     let mut signed = request.clone();
     signed.headers.retain(|(name, _)| is_signed(name));
     let payload_hash = if claim.expires.is_some() {
+        // A presigned URL's signature can't cover itself, and it doesn't cover the body.
         signed.query.retain(|(name, _)| name != "X-Amz-Signature");
         UNSIGNED_PAYLOAD.into()
     } else {

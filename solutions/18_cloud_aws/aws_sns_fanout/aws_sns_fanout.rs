@@ -78,7 +78,8 @@ impl Condition {
 
     fn holds(&self, name: &str, attributes: &Attributes) -> bool {
         let Some(attribute) = attributes.get(name) else {
-            // A missing attribute can only satisfy `exists: false`. It fails even `anything-but`.
+            // A missing attribute fails even `anything-but`. It satisfies only `exists: false`, and
+            // as in SNS, only if the message has other attributes.
             return matches!(self, Self::Exists(false)) && !attributes.is_empty();
         };
 
