@@ -178,11 +178,6 @@ pub mod linux {
         loop {
             let now = clock.now();
 
-            // Read the ready reports before reaping, so that a worker that became ready and then
-            // exited doesn't count as a failed start.
-            while let Some(pid) = ready.take() {
-                pool.mark_ready(pid);
-            }
             while let Some(signal) = signals.take() {
                 match signal {
                     SIGHUP => pool.reload(now),
@@ -191,7 +186,17 @@ pub mod linux {
                 }
             }
             // Several exits can produce a single SIGCHLD, so reap until none is left.
+            let mut exited = Vec::new();
             while let Some((pid, _)) = sys::try_reap() {
+                exited.push(pid);
+            }
+
+            // Read the ready reports after reaping, so that they include every worker that became
+            // ready before it exited. Such a worker doesn't count as a failed start.
+            while let Some(pid) = ready.take() {
+                pool.mark_ready(pid);
+            }
+            for pid in exited {
                 pool.exited(pid, now);
             }
 

@@ -126,6 +126,9 @@ fn upstream_from(
             feed(&mut tls, &buf[..n], &mut plaintext, &client.stream)
         });
         if let Err(error) = fed {
+            // `abort` looks like EOF to `downstream`, which must not send close_notify for it.
+            wake::shutdown(&client.stream, Shutdown::Both);
+
             // A normal close would make the upstream treat partial data as complete.
             abort(upstream);
             return Err(error);
