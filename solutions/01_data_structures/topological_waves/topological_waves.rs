@@ -101,11 +101,12 @@ fn cycle(needs: &[Vec<usize>], waiting: &[usize]) -> Option<Vec<usize>> {
     while index_in_path[task].is_none() {
         index_in_path[task] = Some(path.len());
         path.push(task);
-        task = *needs[task].iter().find(|&&need| waiting[need] > 0)?;
+        let blocked_need = needs[task].iter().find(|&&need| waiting[need] > 0);
+        task = *blocked_need.expect("a blocked task has a blocked dependency");
     }
 
     // The tasks before the repeated one are blocked by the cycle but aren't part of it.
-    let cycle_start = index_in_path[task]?;
+    let cycle_start = index_in_path[task].expect("the task is in the path");
     Some(path.split_off(cycle_start))
 }
 

@@ -16,8 +16,8 @@ pub const SENSITIVE: [&str; 4] = [
     "set-cookie",
 ];
 
-// The highest set bit of the first byte selects the representation (RFC 7541, section 6). The
-// bits below it are the prefix of an integer.
+// The leading bits of the first byte select the representation (RFC 7541, section 6). The
+// remaining bits are the prefix of an integer.
 const INDEXED: u8 = 0b1000_0000;
 const INCREMENTAL_INDEXING: u8 = 0b0100_0000;
 const SIZE_UPDATE: u8 = 0b0010_0000;

@@ -140,7 +140,8 @@ impl LockManager {
                 granted.push((next, *key));
             }
 
-            // If there were no holders, the first waiter would already have been granted the lock.
+            // Remove a lock that has no holders. Its queue is then empty too, because the loop
+            // would have granted the first request.
             !lock.holders.is_empty()
         });
         granted

@@ -31,7 +31,9 @@ pub const SIZES: Sizes = Sizes {
 };
 
 pub fn chunks(data: &[u8], sizes: Sizes) -> Vec<&[u8]> {
-    let (mut chunks, mut start, mut hash) = (Vec::new(), 0, 0u64);
+    let mut chunks = Vec::new();
+    let mut start = 0;
+    let mut hash = 0u64;
 
     for (index, &byte) in data.iter().enumerate() {
         // The shift makes the hash depend only on the last 64 bytes. Boundaries therefore follow
@@ -41,7 +43,8 @@ pub fn chunks(data: &[u8], sizes: Sizes) -> Vec<&[u8]> {
         let is_boundary = len >= sizes.min && hash.leading_zeros() >= sizes.bits;
         if is_boundary || len == sizes.max || index + 1 == data.len() {
             chunks.push(&data[start..=index]);
-            (start, hash) = (index + 1, 0);
+            start = index + 1;
+            hash = 0;
         }
     }
     chunks

@@ -94,7 +94,7 @@ impl LockService {
         file.append(&self.last_token.to_le_bytes())?;
         file.sync()?;
 
-        // Until the directory is synced, a crash could undo the rename and cause a token's reuse.
+        // Until the directory is synced, a crash could undo the rename and reissue a token.
         self.disk.rename("token.new", "token")?;
         self.disk.sync_dir()?;
         Ok(self.last_token)

@@ -57,6 +57,7 @@ pub struct Log {
 
 impl Log {
     pub fn open(disk: &Disk, segment_bytes: u64) -> io::Result<Self> {
+        // `list` sorts the names, and their zero padding makes that the order of the offsets.
         let mut bases: Vec<u64> = disk
             .list()?
             .iter()

@@ -107,6 +107,7 @@ pub async fn consume(channel: &Channel, queues: &Queues) -> Result<Consumer> {
         .basic_consume(
             queues.work.as_str().into(),
             "".into(),
+            // `no_ack` defaults to false, so the broker waits for acknowledgments.
             Default::default(),
             FieldTable::default(),
         )
@@ -131,6 +132,7 @@ pub async fn settle(
     };
 
     if should_ack {
+        // `multiple` defaults to false, so this acknowledges only this delivery.
         delivery.ack(Default::default()).await?;
     } else {
         // A requeued message would come back immediately. This one is dead-lettered to `retry`.

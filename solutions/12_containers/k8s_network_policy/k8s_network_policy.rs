@@ -130,8 +130,7 @@ fn applies(policy: &Policy, pod: &Pod, direction: Direction) -> bool {
             .is_none_or(|selector| selects(selector, &pod.labels))
 }
 
-/// `home` is the namespace of the policy.
-fn peer_matches(peer: &NetworkPolicyPeer, home: &str, other: End) -> bool {
+fn peer_matches(peer: &NetworkPolicyPeer, policy_namespace: &str, other: End) -> bool {
     match (&peer.ip_block, other) {
         (Some(block), End::Outside(address)) => {
             let excepted = block
@@ -144,7 +143,7 @@ fn peer_matches(peer: &NetworkPolicyPeer, home: &str, other: End) -> bool {
         (None, End::Pod(pod)) => {
             let namespace = match &peer.namespace_selector {
                 Some(selector) => selects(selector, &pod.namespace_labels),
-                None => pod.namespace == home,
+                None => pod.namespace == policy_namespace,
             };
             let labels = peer
                 .pod_selector

@@ -9,7 +9,7 @@ pub fn backfill_batch(db: &Connection, after: i64, limit: u32) -> Result<Option<
     // Read and write in one transaction, so that a write by the service in between isn't
     // overwritten with an old name. Small batches keep the lock short.
     let transaction = db.unchecked_transaction()?;
-    let rows: Vec<(i64, String, Option<String>, Option<String>)> = db
+    let rows: Vec<(i64, String, Option<String>, Option<String>)> = transaction
         .prepare("SELECT id, name, first, last FROM users WHERE id > ?1 ORDER BY id LIMIT ?2")?
         .query_map((after, limit), |row| row.try_into())?
         .collect::<Result<_>>()?;
@@ -20,7 +20,7 @@ pub fn backfill_batch(db: &Connection, after: i64, limit: u32) -> Result<Option<
         let current = first.as_ref().zip(last.as_ref());
         if current.is_none_or(|(first, last)| full_name(first, last) != *name) {
             let (first, last) = split_name(name);
-            db.execute(
+            transaction.execute(
                 "UPDATE users SET first = ?2, last = ?3 WHERE id = ?1",
                 (id, first, last),
             )?;
@@ -53,7 +53,7 @@ pub fn plan() -> Vec<Step> {
         // V2 was the last release that read `name`, so V4 can now stop writing it.
         Step::Deploy(V4),
         Step::Retire(V3),
-        // V3 still wrote `name`, so the column can go only now.
+        // V3 still wrote `name`, so the column can be dropped only now.
         contract,
     ]
 }

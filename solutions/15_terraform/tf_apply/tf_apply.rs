@@ -74,7 +74,8 @@ fn apply_change(
     }
 }
 
-/// Updates the state and saves it at once, because the run can be killed at any moment.
+/// Updates the state and saves it at once, because the run can be killed at any moment. `None`
+/// removes the address.
 fn record(
     state: &mut State,
     store: &mut dyn StateStore,

@@ -163,13 +163,25 @@ fn minimal_conflict(releases: &[Release], mut requirements: Vec<Requirement>) ->
 
     // Drop any requirement that the conflict doesn't need. Start over each time, because dropping
     // an exact version can rule out a prerelease, which can make another requirement unnecessary.
-    while let Some(smaller) = (0..requirements.len())
-        .map(|i| [&requirements[..i], &requirements[i + 1..]].concat())
-        .find(|rest| newest(releases, rest).is_none())
-    {
+    while let Some(smaller) = smaller_conflict(releases, &requirements) {
         requirements = smaller;
     }
     requirements
+}
+
+/// Returns the requirements without the first one that the conflict doesn't need, if there is one.
+fn smaller_conflict(
+    releases: &[Release],
+    requirements: &[Requirement],
+) -> Option<Vec<Requirement>> {
+    for index in 0..requirements.len() {
+        let mut rest = requirements.to_vec();
+        rest.remove(index);
+        if newest(releases, &rest).is_none() {
+            return Some(rest);
+        }
+    }
+    None
 }
 
 pub fn verify_package(package: &[u8], entry: &Release) -> Result<(), Tampered> {
