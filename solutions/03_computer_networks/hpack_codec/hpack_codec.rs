@@ -16,8 +16,8 @@ pub const SENSITIVE: [&str; 4] = [
     "set-cookie",
 ];
 
-// The highest set bit of the first byte selects the representation (RFC 7541, section 6). The
-// bits below it are the prefix of an integer.
+// The leading bits of the first byte select the representation (RFC 7541, section 6). The
+// remaining bits are the prefix of an integer.
 const INDEXED: u8 = 0b1000_0000;
 const INCREMENTAL_INDEXING: u8 = 0b0100_0000;
 const SIZE_UPDATE: u8 = 0b0010_0000;
@@ -97,6 +97,7 @@ impl Table {
 
 /// Returns the size of an entry (RFC 7541, section 4.1).
 fn entry_size(header: &Header) -> usize {
+    // The 32 bytes are the RFC's estimate of the memory overhead of storing an entry.
     header.0.len() + header.1.len() + 32
 }
 
