@@ -5,14 +5,14 @@ use std::thread;
 use std::time::Duration;
 
 use blackbox::wire::http::{read_body, read_response_head};
-use blackbox::{Database, Launch, PATIENCE, Service, TempDir, advise, json, lock, poll};
+use blackbox::{Database, Launch, PATIENCE, Response, Service, TempDir, advise, json, lock, poll};
 use conduit_api::{
     Authenticate, EnvDefault, ExpectError, User, article_fields, create_article, create_comment,
     current_user, dotenv_sets, login, new_article, register, registration, user_fields,
     user_update, with,
 };
 use conduit_system::races::{Races, deletions, uniqueness, updates};
-use conduit_system::routes::Samples;
+use conduit_system::routes::{self, Samples};
 use conduit_system::{InFlight, edit, expect_tables, new_comment};
 use testbed::locks::TableLocks;
 use testbed::{postgres, tcp};
@@ -72,6 +72,25 @@ fn block_writes(service: &Service, database: &Database) -> TableLocks {
         "The test ran `LOCK TABLE ... IN EXCLUSIVE MODE` on every table, and kept the locks.",
     );
     TableLocks::against_writes(database)
+}
+
+#[test]
+fn the_schema_is_created_once() {
+    let database = Database::create();
+    let service = start(&database, Launch::new().env("DATA_DIR", "/dev/null/unused"));
+    service.note("The test then restarted the service, whose migrations had already run.");
+    service.restart();
+}
+
+#[test]
+fn a_user_can_register_and_log_in() {
+    let database = Database::create();
+    let service = start(&database, Launch::new().env("DATA_DIR", "/dev/null/unused"));
+    let alice = register(&service, "alice");
+    login(&service, &alice.email, &alice.password)
+        .send()
+        .expect_status(200);
+    current_user(&service, &alice).send().expect_status(200);
 }
 
 #[test]
@@ -147,6 +166,15 @@ fn unusable_settings_are_configuration_errors() {
             println!("Log:      {line}");
             panic!("the error message for {mistake} contains the password from DATABASE_URL");
         }
+    }
+}
+
+#[test]
+fn every_kind_of_write_succeeds() {
+    let service = start(&Database::create(), Launch::new());
+    let samples = Samples::new(&service);
+    for write in routes::Write::all() {
+        samples.write(write).send("on PostgreSQL");
     }
 }
 
@@ -372,6 +400,45 @@ fn reads_succeed_while_writes_wait_for_a_lock() {
             service.fail("expected at most 10 connections by default, but there were more");
         }
     });
+}
+
+#[test]
+fn only_one_of_two_users_gets_a_username_or_an_email() {
+    let races = Races::in_one_process();
+    let (service, _) = races.services();
+
+    for pause in races.pauses() {
+        let requests = [("amy", "ada"), ("bob", "ADA")].map(|(name, wanted)| {
+            let fields = user_fields(&format!("{name}{pause}"));
+            let fields = with(fields, "username", format!("{wanted}{pause}"));
+            registration(service, fields)
+        });
+        let about = "at the same time as another with that username";
+        let Some(responses) = races.race(pause, about, requests) else {
+            break;
+        };
+        expect_one_conflict(responses, 201, "username");
+    }
+
+    let [ray, rex] = ["ray", "rex"].map(|name| register(service, name));
+    for pause in races.pauses() {
+        let requests = [(&ray, "new"), (&rex, "NEW")].map(|(user, wanted)| {
+            let email = format!("{wanted}{pause}@example.org");
+            user_update(service, user, json!({"email": email}))
+        });
+        let about = "while another user changes to the same email";
+        let Some(responses) = races.race(pause, about, requests) else {
+            break;
+        };
+        expect_one_conflict(responses, 200, "email");
+    }
+}
+
+#[track_caller]
+fn expect_one_conflict(mut responses: [Response; 2], success: u16, field: &str) {
+    responses.sort_by_key(Response::status);
+    responses[0].expect_status(success);
+    responses[1].expect_error(409, field);
 }
 
 #[test]
