@@ -21,7 +21,7 @@ const END_WAITING: &str = "SELECT pg_terminate_backend(pid) FROM pg_stat_activit
     WHERE datname = current_database() AND wait_event_type = 'Lock'";
 
 #[test]
-fn a_worker_notifies_the_author_of_each_comment() {
+fn a_worker_serves_health_checks_but_not_the_api() {
     let (database, notifier) = (Database::create(), conduit_system::notifier());
     let worker = conduit_system::worker(&database, &notifier).start();
     worker
@@ -36,7 +36,12 @@ fn a_worker_notifies_the_author_of_each_comment() {
     ] {
         request.about("on a worker").send().expect_status(404);
     }
+}
 
+#[test]
+fn a_worker_notifies_the_author_of_each_comment() {
+    let (database, notifier) = (Database::create(), conduit_system::notifier());
+    let worker = conduit_system::worker(&database, &notifier).start();
     let site = Site::start_with(
         conduit_system::replica(&database, "API"),
         database,
