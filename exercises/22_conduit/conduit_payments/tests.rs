@@ -1,6 +1,6 @@
 use std::thread;
 
-use blackbox::{Database, PATIENCE, Response, Signal, concurrently, json, poll};
+use blackbox::{Database, PATIENCE, Response, Service, Signal, concurrently, json, poll};
 use conduit_api::{ExpectError, dotenv_sets, with, without};
 use conduit_payments::blocked_writes::block_writes;
 use conduit_payments::payments_api::{
@@ -9,7 +9,7 @@ use conduit_payments::payments_api::{
 use conduit_payments::payments_harness::Harness;
 use conduit_payments::processes::{impatient_payments, payments, webhook_only_payments};
 use conduit_payments::provider::{
-    Fault, Kind, Operation, Provider, Status, WEBHOOK_SECRET, Webhook,
+    Fault, Kind, Operation, Provider, Status, Transaction, WEBHOOK_SECRET, Webhook,
 };
 use conduit_payments::serve::{Layout, serve};
 use conduit_payments::statement_sweep::sweep;
@@ -23,73 +23,21 @@ fn calls_about(provider: &Provider, id: &str) -> usize {
     attempts.iter().filter(|it| it.reference == id).count()
 }
 
-#[test]
-fn the_example_charges_bob_once() {
-    let harness = Harness::start(payments);
-    let (service, provider) = (&harness.service, &harness.provider);
-    let pay = |amount| {
-        let fields = payment_fields("alice", amount, "pm_lost_response");
-        put_payment(service, "tip-1", fields)
-    };
-    let expect_fields = |response: Response| {
-        response
-            .expect_json("/payment/id", "tip-1")
-            .expect_json("/payment/payer", "bob")
-            .expect_json("/payment/payee", "alice")
-            .expect_json("/payment/amount", 500);
-        let status = response.string("/payment/status");
-        let is_valid = ["pending", "succeeded"].contains(&status);
-        response.expect(is_valid, "expected the status pending or succeeded");
-    };
-    expect_fields(pay(500).send().expect_status(201));
-    expect_fields(pay(500).about("again").send().expect_status(200));
-    let changed = pay(900).about("with another amount").send();
-    changed.expect_error(409, "id");
-
-    harness.expect_settled("tip-1", "succeeded", "after a lost response");
-    expect_fields(get_payment(service, "tip-1").send().expect_status(200));
-    let repeated = pay(500).about("after the charge").send().expect_status(200);
-    repeated.expect_json("/payment/status", "succeeded");
-    let charge = &provider.books()[0];
-    if (charge.amount, charge.payment_method.as_str()) != (500, "pm_lost_response") {
-        let message = "expected the charge to have the payment's amount and paymentMethod";
-        harness.fail("tip-1", message);
-    }
-
-    harness.pay("tip-2", "alice", 500, "pm_lost_response");
-    harness.expect_settled(
-        "tip-2",
-        "succeeded",
-        "with the same fields as another payment",
-    );
-    harness.pay("tip-3", "alice", 500, "pm_declined");
-    harness.expect_settled("tip-3", "failed", "with a declined card");
-    let declined = put_payment(
-        service,
-        "tip-3",
-        payment_fields("alice", 500, "pm_declined"),
-    );
-    let repeated = declined
-        .about("after the decline")
-        .send()
-        .expect_status(200);
-    repeated.expect_json("/payment/status", "failed");
-    harness.expect_settled("tip-1", "succeeded", "after the request was repeated");
-    if service
-        .wait_for_log(|line| line.contains("/payments/tip-1"))
-        .is_none()
-    {
-        service.fail("expected the payments service to log its requests");
-    }
+/// Checks that the response has the example's payment.
+#[track_caller]
+fn expect_fields(response: Response) {
+    response
+        .expect_json("/payment/id", "tip-1")
+        .expect_json("/payment/payer", "bob")
+        .expect_json("/payment/payee", "alice")
+        .expect_json("/payment/amount", 500);
+    let status = response.string("/payment/status");
+    let is_valid = ["pending", "succeeded"].contains(&status);
+    response.expect(is_valid, "expected the status pending or succeeded");
 }
 
-#[test]
-fn invalid_requests_are_rejected_and_never_charged() {
-    let harness = Harness::start(payments);
-    let (service, valid) = (&harness.service, payment_fields("alice", 500, "pm_ok"));
-    for (path, status) in [("/health", 200), ("/ready", 200), ("/api/tags", 404)] {
-        service.get(path).send().expect_status(status);
-    }
+fn expect_wrong_tokens_to_be_rejected(service: &Service) {
+    let valid = payment_fields("alice", 500, "pm_ok");
     let put = service
         .put("/payments/tip-1")
         .json(json!({"payment": valid}));
@@ -109,7 +57,10 @@ fn invalid_requests_are_rejected_and_never_charged() {
             request.send().expect_error(401, "token");
         }
     }
+}
 
+fn expect_invalid_values_to_be_rejected(service: &Service) {
+    let valid = payment_fields("alice", 500, "pm_ok");
     let too_long = "a".repeat(65);
     for id in ["tip.1", "tip%001", "tip%C3%A9", &too_long] {
         let request = put_payment(service, id, valid.clone());
@@ -147,17 +98,152 @@ fn invalid_requests_are_rejected_and_never_charged() {
     }
     let missing = get_payment(service, "tip-1").about("after only invalid requests");
     missing.send().expect_error(404, "payment");
+}
 
+/// Returns the ID, the amount and a description of payments that are only just valid or distinct.
+fn boundary_cases() -> [(String, i64, &'static str); 4] {
     let longest = "aZ09-_xy".repeat(8);
     let (other_case, other_end) = (longest.to_lowercase(), format!("{}z", &longest[..63]));
-    let accepted = [
-        ("1", 1, "with the smallest values"),
-        (&longest, 99_999_999, "with the largest values"),
-        (&other_case, 1, "with an ID that differs only in case"),
-        (&other_end, 1, "with an ID that differs only at its end"),
-    ];
-    for (id, amount, about) in accepted {
-        let request = put_payment(service, id, payment_fields(id, amount, id));
+    [
+        ("1".into(), 1, "with the smallest values"),
+        (longest, 99_999_999, "with the largest values"),
+        (other_case, 1, "with an ID that differs only in case"),
+        (other_end, 1, "with an ID that differs only at its end"),
+    ]
+}
+
+/// Records `tip-1`, whose charge is processing, and sends webhooks without a valid signature that
+/// claim that it has succeeded. Returns the charge as they describe it.
+fn expect_forged_webhooks_to_be_rejected(harness: &Harness) -> Transaction {
+    let (service, provider) = (&harness.service, &harness.provider);
+    harness.pay("tip-1", "alice", 500, "pm_processing_declined");
+    harness.expect_call("tip-1");
+    let Some(mut charge) = provider.books().pop() else {
+        harness.fail("tip-1", "expected a valid request for a charge");
+    };
+    charge.status = Status::Succeeded;
+    let forged = charge.webhook();
+    let unsigned = forged.unsigned(service).about("without a signature");
+    unsigned.send().expect_error(401, "signature");
+    for signature in [
+        forged.signature("another secret"),
+        forged.signature(WEBHOOK_SECRET)[..8].into(),
+        provider.books()[0].webhook().signature(WEBHOOK_SECRET),
+        "not hex".into(),
+        String::new(),
+        forged.signature(WEBHOOK_SECRET) + "00",
+    ] {
+        let request = forged.unsigned(service).about("with a wrong signature");
+        let response = request.header("Provider-Signature", &signature).send();
+        response.expect_error(401, "signature");
+    }
+    charge
+}
+
+#[test]
+fn the_service_has_health_checks_but_not_the_api() {
+    let harness = Harness::start(payments);
+    let service = &harness.service;
+    for (path, status) in [("/health", 200), ("/ready", 200), ("/api/tags", 404)] {
+        service.get(path).send().expect_status(status);
+    }
+}
+
+#[test]
+fn a_recorded_payment_can_be_read() {
+    let harness = Harness::start(payments);
+    let service = &harness.service;
+    let missing = get_payment(service, "tip-1").about("before it is recorded");
+    missing.send().expect_error(404, "payment");
+
+    expect_fields(harness.pay("tip-1", "alice", 500, "pm_ok"));
+    expect_fields(get_payment(service, "tip-1").send().expect_status(200));
+}
+
+#[test]
+fn a_missing_or_wrong_token_is_401() {
+    let harness = Harness::start(payments);
+    expect_wrong_tokens_to_be_rejected(&harness.service);
+}
+
+#[test]
+fn only_valid_values_are_accepted() {
+    let harness = Harness::start(payments);
+    let service = &harness.service;
+    expect_invalid_values_to_be_rejected(service);
+
+    for (id, amount, about) in boundary_cases() {
+        let request = put_payment(service, &id, payment_fields(&id, amount, &id));
+        request.about(about).send().expect_status(201);
+    }
+}
+
+#[test]
+fn a_declined_card_fails_the_payment() {
+    let harness = Harness::start(payments);
+    let service = &harness.service;
+    harness.pay("tip-1", "alice", 500, "pm_declined");
+    harness.expect_settled("tip-1", "failed", "with a declined card");
+    let declined = put_payment(
+        service,
+        "tip-1",
+        payment_fields("alice", 500, "pm_declined"),
+    );
+    let repeated = declined
+        .about("after the decline")
+        .send()
+        .expect_status(200);
+    repeated.expect_json("/payment/status", "failed");
+}
+
+#[test]
+fn the_example_charges_bob_once() {
+    let harness = Harness::start(payments);
+    let (service, provider) = (&harness.service, &harness.provider);
+    let pay = |amount| {
+        let fields = payment_fields("alice", amount, "pm_lost_response");
+        put_payment(service, "tip-1", fields)
+    };
+    expect_fields(pay(500).send().expect_status(201));
+    expect_fields(pay(500).about("again").send().expect_status(200));
+    let changed = pay(900).about("with another amount").send();
+    changed.expect_error(409, "id");
+
+    harness.expect_settled("tip-1", "succeeded", "after a lost response");
+    expect_fields(get_payment(service, "tip-1").send().expect_status(200));
+    let repeated = pay(500).about("after the charge").send().expect_status(200);
+    repeated.expect_json("/payment/status", "succeeded");
+    let charge = &provider.books()[0];
+    if (charge.amount, charge.payment_method.as_str()) != (500, "pm_lost_response") {
+        let message = "expected the charge to have the payment's amount and paymentMethod";
+        harness.fail("tip-1", message);
+    }
+
+    harness.pay("tip-2", "alice", 500, "pm_lost_response");
+    harness.expect_settled(
+        "tip-2",
+        "succeeded",
+        "with the same fields as another payment",
+    );
+    harness.expect_settled("tip-1", "succeeded", "after the request was repeated");
+    if service
+        .wait_for_log(|line| line.contains("/payments/tip-1"))
+        .is_none()
+    {
+        service.fail("expected the payments service to log its requests");
+    }
+}
+
+#[test]
+fn invalid_requests_are_rejected_and_never_charged() {
+    let harness = Harness::start(payments);
+    let service = &harness.service;
+    expect_wrong_tokens_to_be_rejected(service);
+    expect_invalid_values_to_be_rejected(service);
+
+    let accepted = boundary_cases();
+    for (id, amount, about) in &accepted {
+        let request = put_payment(service, id, payment_fields(id, *amount, id));
         request.about(about).send().expect_status(201);
         harness.expect_settled(id, "succeeded", about);
     }
@@ -295,31 +381,17 @@ fn a_processing_charge_settles_without_a_webhook() {
 }
 
 #[test]
+fn a_webhook_needs_a_valid_signature() {
+    let harness = Harness::start(webhook_only_payments);
+    expect_forged_webhooks_to_be_rejected(&harness);
+    harness.deliver_webhooks(&harness.service);
+}
+
+#[test]
 fn only_a_signed_webhook_settles_a_payment() {
     let harness = Harness::start(webhook_only_payments);
     let (service, provider) = (&harness.service, &harness.provider);
-    harness.pay("tip-1", "alice", 500, "pm_processing_declined");
-    harness.expect_call("tip-1");
-    let mut charge = provider.books().pop();
-    let Some(charge) = charge.as_mut() else {
-        harness.fail("tip-1", "expected a valid request for a charge");
-    };
-    charge.status = Status::Succeeded;
-    let forged = charge.webhook();
-    let unsigned = forged.unsigned(service).about("without a signature");
-    unsigned.send().expect_error(401, "signature");
-    for signature in [
-        forged.signature("another secret"),
-        forged.signature(WEBHOOK_SECRET)[..8].into(),
-        provider.books()[0].webhook().signature(WEBHOOK_SECRET),
-        "not hex".into(),
-        String::new(),
-        forged.signature(WEBHOOK_SECRET) + "00",
-    ] {
-        let request = forged.unsigned(service).about("with a wrong signature");
-        let response = request.header("Provider-Signature", &signature).send();
-        response.expect_error(401, "signature");
-    }
+    let charge = expect_forged_webhooks_to_be_rejected(&harness);
 
     let stranger = with(with(charge.to_json(), "reference", "other"), "id", "ch_99");
     for webhook in [
@@ -351,8 +423,6 @@ fn only_a_signed_webhook_settles_a_payment() {
     });
     harness.deliver_webhooks(service);
     harness.expect_settled("tip-1", "failed", "after the webhook charge.failed");
-    provider.send_webhook(&forged, service.address());
-    harness.expect_status("tip-1", "failed", "after a later charge.succeeded");
 }
 
 #[test]
@@ -392,6 +462,17 @@ fn a_stale_response_or_webhook_never_undoes_a_final_status() {
     charge.status = Status::Failed;
     provider.send_webhook(&charge.webhook(), service.address());
     harness.expect_status("tip-1", "succeeded", "after a later charge.failed");
+
+    provider.calm();
+    harness.pay("tip-2", "alice", 500, "pm_processing_declined");
+    harness.expect_call("tip-2");
+    harness.settle("tip-2");
+    harness.deliver_webhooks(service);
+    harness.expect_settled("tip-2", "failed", "after the webhook charge.failed");
+    let mut charge = provider.transactions(Kind::Charge, "tip-2").remove(0);
+    charge.status = Status::Succeeded;
+    provider.send_webhook(&charge.webhook(), service.address());
+    harness.expect_status("tip-2", "failed", "after a later charge.succeeded");
 }
 
 #[test]
