@@ -13,6 +13,7 @@ mod course_pages;
 mod cross;
 mod embedding;
 mod estimates;
+mod exercise_keys;
 #[cfg(target_os = "linux")]
 mod gateway;
 mod go_modules;

@@ -1,4 +1,4 @@
-//! The payments service, its provider and the broker, for the tests of Conduit's third part.
+//! The payments service, its provider and the broker, for the tests of Conduit's last six stages.
 
 pub mod blocked_writes;
 pub mod events;

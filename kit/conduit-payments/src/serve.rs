@@ -27,7 +27,7 @@ pub enum Layout {
     WithStandby,
 }
 
-/// Runs the system of part 2, the payments service and the provider until this process is killed.
+/// Runs the blogging site, the payments service and the provider until this process is killed.
 /// Every process also gets `variables`.
 pub fn serve(layout: Layout, variables: &[(&str, String)]) {
     let url = format!("http://127.0.0.1:{}", main_port());

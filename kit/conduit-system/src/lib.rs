@@ -1,4 +1,4 @@
-//! The processes and fake services that make up Conduit in the second part of the project.
+//! The processes and fake services that make up Conduit in production.
 
 mod checks;
 mod controls;
