@@ -67,14 +67,14 @@ fn check(bits: usize, inserted: &[u64], asked: &[u64]) {
     } else {
         format!("{} keys", inserted.len())
     };
-    let state = |at: usize| if set[at] { "set" } else { "not set" };
+    let state = |at: usize| if set[at] { "1" } else { "0" };
     for &key in asked {
         let [a, b] = positions(key, bits);
         let expected = set[a] && set[b];
         expect!(
             filter.may_contain(key),
             expected,
-            "may_contain({key}) with {bits} bits and {keys}\n  bit {a} should be {}, and bit {b} {}",
+            "may_contain({key}) with {bits} bits and {keys} (bit {a} should be {}, and bit {b} should be {})",
             state(a),
             state(b)
         );

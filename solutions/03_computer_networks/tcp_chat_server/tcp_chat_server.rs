@@ -181,7 +181,7 @@ fn serve(room: &Room, id: u64, stream: &TcpStream, lines: Receiver<String>) {
 }
 
 impl State {
-    /// Executes one command. Returns `false` if it was QUIT.
+    /// Executes one command. Returns `false` if the client has quit or was disconnected.
     fn obey(&mut self, id: u64, line: &str) -> bool {
         let (command, rest) = line.split_once(' ').unwrap_or((line, ""));
         // Ignore a client that was disconnected, even if more of its lines were already read.
