@@ -1,14 +1,13 @@
 //! Watch mode, which judges the exercise on every save and advances when it passes, and [`serve`],
 //! which restarts the learner's server on every save.
 //!
-//! Watch mode starts in `event_loop`, which passes the messages of the `threads` to the [`session`].
+//! Watch mode starts in `event_loop`, which passes the messages of the `threads` to the `session`.
 //! The session decides what happens, `effects` carries that out, and `view` renders the result.
 //!
 //! Watch mode and `serve` don't import each other. They share `file_watcher`, `exercise_list` and
 //! `workspace_guard`. `tests/repository/architecture.rs` lists which modules may use which.
 
 pub mod serve;
-pub mod session;
 
 mod effects;
 mod event_loop;
@@ -16,6 +15,7 @@ mod exercise_list;
 mod file_watcher;
 mod keybindings;
 mod options;
+mod session;
 mod threads;
 mod view;
 mod workspace_guard;

@@ -14,8 +14,7 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant, SystemTime};
 
 use backlings_base::logging::{LogError, Milestone};
-use backlings_study::LearnerSpeed;
-use backlings_study::exercise_to_resume;
+use backlings_study::{LearnerSpeed, exercise_to_resume};
 use backlings_ui::editor::Editor;
 use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
@@ -379,9 +378,8 @@ impl Watch {
             self.event(Event::Resized(Terminal::size()));
         }
 
-        for event in self.runner.refresh() {
-            self.event(event);
-        }
+        let events = self.runner.refresh();
+        self.events(events);
         if !self.session.is_busy() {
             let event = self.runner.update_check();
             self.events(event);

@@ -83,11 +83,15 @@ impl Session {
         hints::offered(&self.item().hints, self.current_part())
     }
 
-    /// Returns the hint that was shown last, leaving out those for other parts.
-    pub(crate) fn latest_hint(&self) -> Option<usize> {
+    /// Returns the hints shown so far, oldest first, leaving out those for other parts.
+    pub(crate) fn seen_hints(&self) -> Vec<usize> {
         let offered = self.offered_hints();
-        let seen = self.current.hints.iter();
-        seen.copied().rfind(|index| offered.contains(index))
+        let seen = self.current.hints.iter().copied();
+        seen.filter(|index| offered.contains(index)).collect()
+    }
+
+    pub(crate) fn latest_hint(&self) -> Option<usize> {
+        self.seen_hints().pop()
     }
 
     /// Scrolls the details to the hint that was on screen, if their first page cuts it off.
@@ -100,8 +104,7 @@ impl Session {
             && rows.end > page
             && let Some(Overlay::Pager(pager)) = &mut self.overlay
         {
-            pager.top = rows.start;
-            pager.clamp(page);
+            pager.scroll_to(rows.start, page);
         }
     }
 

@@ -188,8 +188,7 @@ impl Session {
             && let Some(row) = self.layout.heading_row(self, chapter, heading)
             && let Some(Overlay::Pager(pager)) = &mut self.overlay
         {
-            pager.top = row;
-            pager.clamp(page);
+            pager.scroll_to(row, page);
         }
     }
 
@@ -200,12 +199,8 @@ impl Session {
             && let Some(Overlay::Pager(pager)) = &mut self.overlay
         {
             let heading = format!("Part {number}: ");
-            pager.top = pager
-                .lines
-                .iter()
-                .position(|it| it.contains(&heading))
-                .unwrap_or(0);
-            pager.clamp(page);
+            let row = pager.lines.iter().position(|it| it.contains(&heading));
+            pager.scroll_to(row.unwrap_or(0), page);
         }
     }
 }

@@ -124,7 +124,7 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
         && layout::footer_notice(session).is_none()
     {
         notice_lines.push(String::new());
-        notice_lines.extend(notice::lines(notice, width, style));
+        notice_lines.extend(notice::full_width(session, notice));
     }
 
     notice_lines.extend(stage_check::line(session));
@@ -243,10 +243,8 @@ fn builds_on(previous: &str) -> String {
 /// Like [`previous_stage_warning`], but short enough to stay above a failure, which it may explain.
 fn previous_stage_reminder(session: &Session) -> Option<Vec<String>> {
     let previous = session.sequence.blocked_by(&session.item().name)?;
-    Some(notice::full_width(
-        session,
-        &Notice::warn(builds_on(previous)),
-    ))
+    let reminder = Notice::warn(builds_on(previous));
+    Some(notice::full_width(session, &reminder))
 }
 
 /// Renders a warning if the current item is a stage whose predecessor is pending.

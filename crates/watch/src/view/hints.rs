@@ -52,20 +52,3 @@ pub(super) fn shown(session: &Session, rows: usize) -> Vec<String> {
     lines.extend(preview.lines);
     lines
 }
-
-/// Renders the hints shown so far, oldest first, leaving out those for other parts.
-pub(super) fn seen(session: &Session) -> Vec<String> {
-    let offered = session.offered_hints();
-
-    let mut lines = Vec::new();
-    for &index in session
-        .current
-        .hints
-        .iter()
-        .filter(|it| offered.contains(it))
-    {
-        lines.extend(self::lines(session, index));
-        lines.push(String::new());
-    }
-    lines
-}

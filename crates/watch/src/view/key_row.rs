@@ -38,6 +38,8 @@ pub(super) fn is_among(lines: &[String]) -> bool {
     names_a_key(&lines.join(" "))
 }
 
+/// This reads the wording, because notices and a verdict's notes arrive from many places as plain text. A
+/// flag beside each one could disagree with what it says.
 fn names_a_key(text: &str) -> bool {
     text.contains("Press ") || text.contains(" press ")
 }

@@ -138,11 +138,8 @@ fn notice_footer(session: &Session, notice: &Notice, rows: usize) -> Vec<String>
 
     let key = keybindings::key_name(Action::Everything);
     let more = format!(" {} ({key} for more)", style.mark(Mark::Cut));
-    let mut lines = notice::lines(
-        notice,
-        width.saturating_sub(text::width(&more)).max(1),
-        style,
-    );
+    let room = width.saturating_sub(text::width(&more)).max(1);
+    let mut lines = notice::lines(notice, room, style);
     lines.truncate(rows);
     if let Some(last) = lines.last_mut() {
         last.push_str(&style.paint(Tone::Dim, more));

@@ -67,10 +67,13 @@ fn detail_lines(session: &Session) -> Vec<String> {
 
     let mut lines = Vec::new();
     if let Some(notice) = &session.notice {
-        lines.extend(notice::lines(notice, width, &session.style));
+        lines.extend(notice::full_width(session, notice));
         lines.push(String::new());
     }
-    lines.extend(hints::seen(session));
+    for index in session.seen_hints() {
+        lines.extend(hints::lines(session, index));
+        lines.push(String::new());
+    }
     lines.extend(broken_part_help(session));
     lines.extend(main_details(session));
 
@@ -122,18 +125,13 @@ fn after_lines(session: &Session) -> Vec<String> {
         return Vec::new();
     };
 
+    let width = session.size.width;
     let mut lines = vec![String::new()];
-    lines.extend(markdown::lines(
-        &pass.after.text,
-        session.size.width,
-        &session.style,
-    ));
+    lines.extend(markdown::lines(&pass.after.text, width, &session.style));
 
     if pass.after.answer.is_some() {
-        lines.extend([
-            String::new(),
-            session.style.paint(Tone::Info, "Press y for the answer."),
-        ]);
+        lines.push(String::new());
+        lines.push(session.style.paint(Tone::Info, "Press y for the answer."));
     }
     for message in &pass.advice {
         lines.push(String::new());

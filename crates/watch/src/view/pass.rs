@@ -1,10 +1,9 @@
 //! Renders a pass: the verdict, as much of the explanation as fits, and what comes next.
 
 use backlings_base::text::{self, and_list, count};
-use backlings_ui::Mark;
-use backlings_ui::markdown;
 use backlings_ui::markdown::preview::{self, Preview};
 use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::{Mark, markdown};
 
 use super::status::status;
 use super::{key_row, notice};

@@ -71,17 +71,14 @@ impl Pager {
             Key::End | Key::Char('G') => usize::MAX,
             _ => return false,
         };
-        self.top = top.min(self.last_top(page));
+        self.scroll_to(top, page);
         true
     }
 
-    /// Keeps the scroll position in range after the text or the page size has changed.
-    pub fn clamp(&mut self, page: usize) {
-        self.top = self.top.min(self.last_top(page));
-    }
-
-    fn last_top(&self, page: usize) -> usize {
-        self.lines.len().saturating_sub(page.max(1))
+    /// Makes `top` the first visible line, but never scrolls past the last page.
+    pub fn scroll_to(&mut self, top: usize, page: usize) {
+        let last_top = self.lines.len().saturating_sub(page.max(1));
+        self.top = top.min(last_top);
     }
 }
 
@@ -107,7 +104,7 @@ impl Session {
         let page = self.page();
         if let Some(Overlay::Pager(pager)) = &mut self.overlay {
             pager.lines = lines;
-            pager.clamp(page);
+            pager.scroll_to(pager.top, page);
         }
     }
 }

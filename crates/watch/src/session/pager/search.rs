@@ -111,8 +111,7 @@ impl Pager {
     fn select_first_match(&mut self, page: usize) {
         let origin = self.search.as_ref().map_or(0, |search| search.origin);
         let first = self.matches().partition_point(|it| it.line < origin);
-        self.top = origin;
-        self.clamp(page);
+        self.scroll_to(origin, page);
         self.select_match(page, |_, _| first);
     }
 
@@ -130,8 +129,7 @@ impl Pager {
         search.selected = choose(search.selected, matches.len()) % matches.len();
         let line = matches[search.selected].line;
         if !(self.top..self.top + page).contains(&line) {
-            self.top = line.saturating_sub(page / 3);
-            self.clamp(page);
+            self.scroll_to(line.saturating_sub(page / 3), page);
         }
     }
 }
