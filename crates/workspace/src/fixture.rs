@@ -4,8 +4,6 @@ pub(crate) mod learner;
 
 use backlings_base::fs_util::write;
 use backlings_course::Course;
-use backlings_judge::Invocation;
-use backlings_progress::Store;
 use tempfile::TempDir;
 
 use crate::{Context, Workspace, answers};
@@ -47,16 +45,5 @@ pub(crate) fn context() -> (TempDir, Context) {
     write(&workspace.state_paths().progress, progress).unwrap();
     answers::mark_as_inactive(&workspace, &course, []).unwrap();
 
-    let context = Context {
-        store: Store::open(&workspace.state()).unwrap().0,
-        course,
-        cwd: workspace.root().to_path_buf(),
-        invocation: Invocation {
-            program: "backlings".into(),
-            options: Vec::new(),
-            dir: None,
-        },
-        workspace,
-    };
-    (dir, context)
+    (dir, learner::open(workspace, course))
 }
