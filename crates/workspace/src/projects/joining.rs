@@ -103,7 +103,7 @@ impl ProjectCode<'_> {
     fn has_code_of(&self, previous: &Exercise, progress: &Progress) -> bool {
         let stage = self.stage;
         let starts = StartsDir::of(self.workspace);
-        let later_stages = super::side_stage::later_stages(self.course, stage);
+        let later_stages = super::side_stage::numbered_stages_after(self.course, stage);
         let has_joined_later =
             stage.is_side_stage() && later_stages.iter().any(|it| starts.has_begun(it));
 

@@ -47,7 +47,7 @@ impl<'a> ProjectCode<'a> {
 
     /// Returns whether the learner has passed or taken a numbered stage that follows a side stage.
     pub fn is_past(&self, progress: &Progress) -> bool {
-        let later = later_stages(self.course, self.stage);
+        let later = numbered_stages_after(self.course, self.stage);
         let starts = StartsDir::of(self.workspace);
 
         later.iter().any(|stage| progress.is_done(&stage.name))
@@ -60,7 +60,7 @@ impl<'a> ProjectCode<'a> {
         &self,
         store: &Store,
     ) -> Result<Option<&'a Exercise>, StateError> {
-        let later = later_stages(self.course, self.stage);
+        let later = numbered_stages_after(self.course, self.stage);
         let mut has_moved_on = self.is_past(store.progress());
         store.history(|entry| {
             has_moved_on |=
@@ -74,7 +74,7 @@ impl<'a> ProjectCode<'a> {
     }
 }
 
-pub(super) fn later_stages<'c>(course: &'c Course, side: &Exercise) -> Vec<&'c Exercise> {
+pub(super) fn numbered_stages_after<'c>(course: &'c Course, side: &Exercise) -> Vec<&'c Exercise> {
     let stages = std::iter::successors(course.previous_stage(side), |it| course.next_stage(it));
     stages.skip(1).collect()
 }

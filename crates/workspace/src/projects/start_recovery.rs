@@ -9,7 +9,7 @@ use backlings_progress::{Damage, StateError, Store};
 
 use super::error::{ResetError, StartDamage};
 use super::joining::add_map;
-use super::side_stage::later_stages;
+use super::side_stage::numbered_stages_after;
 use super::snapshot::load_tree;
 use super::starts::StartsDir;
 use super::{ProjectCode, project_language, starter_language};
@@ -115,7 +115,7 @@ impl ProjectCode<'_> {
         if progress.is_bypassed(&previous.name) {
             // The learner may have joined at a later stage, and then unskipped this one.
             let starts = StartsDir::of(self.workspace);
-            let later = later_stages(self.course, self.stage);
+            let later = numbered_stages_after(self.course, self.stage);
             let may_have_joined_later = progress.is_bypassed(&self.stage.name)
                 || self.stage.is_side_stage()
                 || later.iter().any(|stage| starts.has_begun(stage));

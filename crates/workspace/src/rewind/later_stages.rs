@@ -10,18 +10,12 @@ use crate::WorkingCopy;
 
 /// Returns remarks about the stages that build on one that was reset.
 pub(super) fn after_reset(copy: WorkingCopy<'_>, store: &Store) -> Vec<String> {
-    if copy.exercise.is_side_stage() {
+    let later_stages = copy.course.later_stages(copy.exercise);
+    if later_stages.is_empty() {
         return Vec::new();
     }
 
-    let builds_on_it = |name: &str| {
-        let stage = copy.course.exercise(name);
-        let earlier = stage
-            .map(|it| copy.course.earlier_stages(it))
-            .unwrap_or_default();
-        earlier.iter().any(|it| it.name == copy.exercise.name)
-    };
-
+    let builds_on_it = |name: &str| later_stages.iter().any(|stage| stage.name == name);
     let mut remarks = Vec::from_iter(passed_remark(copy, store.progress(), builds_on_it));
     remarks.extend(unfinished_remark(copy, store, builds_on_it));
     remarks
