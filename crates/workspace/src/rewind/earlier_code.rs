@@ -71,7 +71,10 @@ pub struct Comparison {
 ///
 /// # Errors
 /// Fails if the snapshots or the history are unreadable.
-pub fn earlier_code(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<EarlierCode>, StateError> {
+pub(super) fn earlier_code(
+    copy: WorkingCopy<'_>,
+    store: &Store,
+) -> Result<Vec<EarlierCode>, StateError> {
     let log = snapshot_log(copy, store)?;
 
     let mut candidates = Vec::new();

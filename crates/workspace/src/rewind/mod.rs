@@ -21,8 +21,7 @@ mod tests;
 
 pub use code_id::{CodeChoice, CodeId};
 pub use earlier_code::{
-    compare, earlier_code, edited_test_snapshots, find_earlier_code, missing_snapshots_note,
-    version_to_restore,
+    compare, edited_test_snapshots, find_earlier_code, missing_snapshots_note, version_to_restore,
 };
 pub use interview::reset_for_interview;
 pub use later_stages::lost_to_take;

@@ -277,13 +277,8 @@ fn go_back_to(
 
     let mut files = load_snapshot(copy.exercise, snapshot, store)?;
     files.retain(|file| copy.exercise.files.contains(&file.name) || !projects::is_note(&file.name));
-    Ok(replace_files(
-        copy,
-        &files,
-        &files::base_files(copy),
-        "reset",
-        store,
-    )?)
+    let stub = files::base_files(copy);
+    Ok(replace_files(copy, &files, &stub, "reset", store)?)
 }
 
 /// Writes `new`, after saving the files that differ from the `stub`. If nothing would change, nothing is

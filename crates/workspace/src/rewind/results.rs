@@ -34,13 +34,11 @@ impl ResultChanges {
             } else if after.is_done(name) && !before.is_done(name) {
                 changes.added_passes.push(name.clone());
             } else if is_unfinished && parts_after < parts_before {
-                changes
-                    .removed_parts
-                    .push((name.clone(), parts_after + 1..=parts_before));
+                let numbers = parts_after + 1..=parts_before;
+                changes.removed_parts.push((name.clone(), numbers));
             } else if is_unfinished && parts_after > parts_before {
-                changes
-                    .added_parts
-                    .push((name.clone(), parts_before + 1..=parts_after));
+                let numbers = parts_before + 1..=parts_after;
+                changes.added_parts.push((name.clone(), numbers));
             }
         }
 

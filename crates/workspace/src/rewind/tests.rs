@@ -10,6 +10,7 @@ use backlings_judge::{ProjectTree, Sources, Verdict, VerdictKind};
 use backlings_progress::{Direction, PartNumber, Store};
 use tempfile::TempDir;
 
+use super::earlier_code::earlier_code;
 use super::*;
 use crate::judging::{Occasion, record};
 use crate::projects::{ProjectCode, StartsDir};
