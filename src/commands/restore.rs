@@ -1,6 +1,6 @@
 //! `backlings restore`: lists, shows and restores the learner's earlier code.
 
-use backlings_progress::Snapshot;
+use backlings_progress::{Snapshot, Store};
 use backlings_ui::{Style, Tone, diff, output};
 use backlings_workspace::WorkingCopy;
 use backlings_workspace::rewind::{self, CodeChoice, CodeId, Owner};
@@ -38,10 +38,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         output::note(note);
     }
     if options.list {
-        rewind::dismiss_merged_edits(copy, &context.store)
-            .iter()
-            .for_each(output::note);
-        return list(copy, name, &context.store);
+        let notes = rewind::dismiss_merged_edits(copy, &context.store);
+        notes.iter().for_each(output::note);
+        return list(copy, &context.store);
     }
 
     let code = rewind::find_earlier_code(copy, options.version.as_ref(), &context.store)?;
@@ -65,11 +64,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
 /// Lists the snapshots of the learner's code, with IDs for `--version`, and those of tests that they
 /// had edited.
-fn list(
-    copy: WorkingCopy<'_>,
-    name: &str,
-    store: &backlings_progress::Store,
-) -> anyhow::Result<()> {
+fn list(copy: WorkingCopy<'_>, store: &Store) -> anyhow::Result<()> {
+    let name = &copy.exercise.name;
     let earlier_code = rewind::list_code(copy, store)?;
     let edited_tests = rewind::edited_test_snapshots(copy, store)?;
     if earlier_code.is_empty() && edited_tests.is_empty() {
@@ -141,11 +137,9 @@ impl Row<'_> {
 }
 
 fn render(rows: &[Row<'_>]) -> Vec<String> {
-    let owner_width = rows.iter().map(|row| row.owner_label().len()).max();
-    let texts = Vec::from_iter(
-        rows.iter()
-            .map(|row| row.without_path(owner_width.unwrap_or(0))),
-    );
+    let owner_widths = rows.iter().map(|row| row.owner_label().len());
+    let owner_width = owner_widths.max().unwrap_or(0);
+    let texts = Vec::from_iter(rows.iter().map(|row| row.without_path(owner_width)));
     let width = texts.iter().map(String::len).max().unwrap_or(0);
 
     // A path that wraps would bury the rest.

@@ -1,5 +1,6 @@
 //! Loads the course for a command, and locates a workspace's course if it has moved.
 
+use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::sync::Once;
 
@@ -13,9 +14,6 @@ use backlings_workspace::{Workspace, update};
 
 use super::options::Global;
 use crate::official;
-
-/// How many faults of one kind are reported when a course is loaded.
-const MAX_SHOWN: usize = 3;
 
 /// Loads the course given by `--track`, or the official course, skipping broken exercises.
 pub(crate) fn from_options(global: &Global) -> anyhow::Result<Course> {
@@ -130,29 +128,24 @@ fn open_official(workspace: &Workspace) -> anyhow::Result<Course> {
 }
 
 fn report_broken(broken: &[BrokenExercise]) {
-    broken.iter().take(MAX_SHOWN).for_each(output::note);
-    if broken.len() > MAX_SHOWN {
-        let more = broken.len() - MAX_SHOWN;
-        output::note(format!(
-            "skipped {more} more; run `backlings dev check` in the course directory to list all \
-             broken exercises"
-        ));
-    }
+    report_faults(broken, "skipped", "broken exercises");
 }
 
 /// Warns only once, because setup and watch mode load the course again.
 fn report_unknown_steps(course: &Course) {
     static REPORTED: Once = Once::new();
+    REPORTED.call_once(|| report_faults(&course.unknown_steps(), "left out", "unknown steps"));
+}
 
-    REPORTED.call_once(|| {
-        let warnings = course.unknown_steps();
-        warnings.iter().take(MAX_SHOWN).for_each(output::note);
-        if warnings.len() > MAX_SHOWN {
-            let more = warnings.len() - MAX_SHOWN;
-            output::note(format!(
-                "left out {more} more; run `backlings dev check` in the course directory to list \
-                 all unknown steps"
-            ));
-        }
-    });
+/// Prints the first few faults of one `kind`, and counts the others. `verb` says what became of them.
+fn report_faults(faults: &[impl Display], verb: &str, kind: &str) {
+    const MAX_SHOWN: usize = 3;
+
+    faults.iter().take(MAX_SHOWN).for_each(output::note);
+    if faults.len() > MAX_SHOWN {
+        let more = faults.len() - MAX_SHOWN;
+        output::note(format!(
+            "{verb} {more} more; run `backlings dev check` in the course directory to list all {kind}"
+        ));
+    }
 }

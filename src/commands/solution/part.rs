@@ -111,11 +111,8 @@ fn take(
         part.number
     )];
     let copy = context.working_copy(stage);
-    lines.extend(rewind::lost_to_take(
-        copy,
-        Some(part.number),
-        &context.store,
-    ));
+    let losses = rewind::lost_to_take(copy, Some(part.number), &context.store);
+    lines.extend(losses);
     lines.extend(saved.describe(&context.workspace));
     lines.push(crate::commands::reset::WAY_BACK.into());
     if part.number > passed_parts(&context.store, stage) {
