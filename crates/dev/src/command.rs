@@ -2,7 +2,7 @@
 
 use std::io::{Seek as _, Write as _};
 use std::process::{Command, Output};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
 
@@ -16,6 +16,13 @@ pub(crate) fn stdout(command: &mut Command) -> anyhow::Result<String> {
     let err = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success(), "`{shown}` failed: {out}{err}");
     Ok(out.into())
+}
+
+/// Runs a command that must succeed, and returns its wall-clock time.
+pub(crate) fn time(command: &mut Command) -> anyhow::Result<Duration> {
+    let start = Instant::now();
+    stdout(command)?;
+    Ok(start.elapsed())
 }
 
 /// Like [`Command::output`], but logs the command with its duration and result.

@@ -5,6 +5,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
+use backlings_base::fs_util;
 use backlings_course::Course;
 use backlings_judge::Toolchain;
 
@@ -25,8 +26,7 @@ impl Baseline {
             .exercise(NAME)
             .context("the benchmark course is missing its exercise")?;
         for file in course.original_files(exercise)? {
-            std::fs::create_dir_all(dir)?;
-            std::fs::write(dir.join(&file.name), &file.bytes)?;
+            fs_util::write(&dir.join(&file.name), &file.bytes)?;
         }
 
         Ok(Self {

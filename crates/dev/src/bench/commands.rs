@@ -2,8 +2,7 @@
 
 use std::fmt::Write as _;
 use std::fs;
-use std::io::Write as _;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use anyhow::Context as _;
 use jiff::Timestamp;
@@ -11,9 +10,10 @@ use serde_json::Value;
 
 use super::comparison::{self, Comparison};
 use super::contender::Contender;
+use super::fixture;
 use super::row::Row;
 use super::stats::Samples;
-use crate::command::stdout;
+use crate::command::{self, stdout};
 
 const HISTORY_MB: usize = 50;
 /// The time between two lines of that history.
@@ -108,9 +108,7 @@ impl CommandBench<'_> {
 }
 
 fn time(contender: &Contender, args: &[&str]) -> anyhow::Result<Duration> {
-    let start = Instant::now();
-    stdout(&mut contender.command(args))?;
-    Ok(start.elapsed())
+    command::time(&mut contender.command(args))
 }
 
 /// Leaves a snapshot to list, and an operation to undo.
@@ -152,8 +150,7 @@ fn append_history(contender: &Contender, exercises: &[&str]) -> anyhow::Result<(
         text += "}\n";
     }
 
-    let mut file = fs::File::options().append(true).open(path)?;
-    Ok(file.write_all(text.as_bytes())?)
+    Ok(fixture::append(&path, &text)?)
 }
 
 fn last_id(history: &str) -> Option<String> {

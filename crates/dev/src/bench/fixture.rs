@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 use std::fs;
+use std::io::{self, Write as _};
 use std::path::Path;
 
 use backlings_base::fs_util::save;
@@ -230,11 +231,13 @@ pub(super) fn history(workspace: &Workspace, course: &Course, lines: usize) -> a
     }
 
     let path = workspace.state().join("history.jsonl");
-    let mut file = fs::OpenOptions::new()
-        .append(true)
-        .create(true)
-        .open(path)?;
-    Ok(std::io::Write::write_all(&mut file, text.as_bytes())?)
+    Ok(append(&path, &text)?)
+}
+
+/// Appends to a file, which is created if it is missing.
+pub(super) fn append(path: &Path, text: &str) -> io::Result<()> {
+    let mut file = fs::File::options().append(true).create(true).open(path)?;
+    file.write_all(text.as_bytes())
 }
 
 #[cfg(all(test, unix))]

@@ -2,7 +2,6 @@
 //! are still unwritten. It uses the reference's first commit for the stage, or else a partial solution.
 
 use std::fs;
-use std::io::Write;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -18,6 +17,7 @@ use backlings_progress::OperationKind;
 use backlings_workspace::new_judge;
 use backlings_workspace::projects::ProjectCode;
 
+use super::fixture;
 use super::harness::{Harness, runnable};
 use super::row::Row;
 use super::stats::Samples;
@@ -157,6 +157,5 @@ fn time_saves(harness: &Harness<'_>, stage: &Exercise, runs: usize) -> anyhow::R
 /// Changes the project in a way that needs no build, because that takes equally long either way.
 fn save(harness: &Harness<'_>, stage: &Exercise) -> std::io::Result<()> {
     let path = harness.code_dir(stage).join(CONFIG);
-    let mut file = fs::File::options().append(true).open(path)?;
-    file.write_all(b"# Saved again.\n")
+    fixture::append(&path, "# Saved again.\n")
 }

@@ -16,7 +16,7 @@ use super::harness::{FINE, Harness, PATIENCE, poll, runnable};
 use super::row::Row;
 use super::stats::{Samples, millis};
 use super::watch::settle;
-use crate::command::stdout;
+use crate::command;
 
 /// The target for how much later than a plain build the median stage's result appears, in
 /// milliseconds.
@@ -131,8 +131,7 @@ fn time_saves(harness: &Harness<'_>, stage: &Exercise, runs: usize) -> anyhow::R
     };
     let mut time_plain_build = |code: &str| {
         fs::write(plain_dir.join(MAIN), code)?;
-        let start = Instant::now();
-        stdout(&mut cargo).map(|_| start.elapsed())
+        command::time(&mut cargo)
     };
 
     // A revision that fails at startup fills the caches without running the regression tests.

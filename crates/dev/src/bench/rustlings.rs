@@ -3,13 +3,13 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::Instant;
 
 use anyhow::Context as _;
 
 use super::plan::Plan;
 use super::row::Row;
 use super::stats::Samples;
+use super::watch::{CASES, time_save};
 use crate::command;
 use crate::pty::Terminal;
 
@@ -84,7 +84,7 @@ pub(super) fn measure(
 
     terminal.send("q")?;
 
-    let [failing_case, passing_case] = super::watch::CASES;
+    let [failing_case, passing_case] = CASES;
     let name = |case: &str| format!("{version}, {EXERCISE}, {case}");
     Ok(vec![
         Row::samples(&name(failing_case), "ms", &failing_times),
@@ -114,13 +114,9 @@ impl SaveBenchmark<'_> {
                 sample + 1,
                 self.samples
             ));
-            self.terminal.clear();
 
-            let start = Instant::now();
-            std::fs::write(self.file, format!("{text}\n// {sample}\n"))?;
-            self.terminal.wait_for(&[verdict])?;
-            times.push_time(start.elapsed());
-
+            let revision = format!("{text}\n// {sample}\n");
+            times.push_time(time_save(self.terminal, self.file, &revision, &[verdict])?);
             self.terminal.wait_for(&[READY])?;
         }
         Ok(times)

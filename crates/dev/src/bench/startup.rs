@@ -2,7 +2,6 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::time::Instant;
 
 use backlings_course::Course;
 use backlings_workspace::Workspace;
@@ -11,7 +10,7 @@ use super::fixture;
 use super::plan::Plan;
 use super::row::Row;
 use super::stats::Samples;
-use crate::command::stdout;
+use crate::command;
 
 /// The target for drawing the first screen, in milliseconds.
 #[cfg(unix)]
@@ -105,9 +104,9 @@ fn long_history(
 fn commands(program: &Path, dir: &Path, command: &str, count: usize) -> anyhow::Result<Samples> {
     let mut samples = Samples::default();
     for _ in 0..count {
-        let start = Instant::now();
-        stdout(Command::new(program).arg(command).current_dir(dir))?;
-        samples.push_time(start.elapsed());
+        let mut process = Command::new(program);
+        process.arg(command).current_dir(dir);
+        samples.push_time(command::time(&mut process)?);
     }
     Ok(samples)
 }
@@ -115,7 +114,7 @@ fn commands(program: &Path, dir: &Path, command: &str, count: usize) -> anyhow::
 /// Returns the time from process start until the exercise title is on screen.
 #[cfg(unix)]
 fn first_screen(program: &Path, dir: &Path) -> anyhow::Result<std::time::Duration> {
-    let start = Instant::now();
+    let start = std::time::Instant::now();
     let terminal = crate::pty::Terminal::spawn(program, dir, &["watch", fixture::NAME])?;
     terminal.wait_for(&[&format!("The title of {}", fixture::NAME)])?;
     Ok(start.elapsed())

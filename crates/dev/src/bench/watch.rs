@@ -85,13 +85,8 @@ impl WatchProcess {
         self.mark += 1;
         let text = text(self.mark);
         let shows = shows(self.mark);
-        self.terminal.clear();
 
-        let start = Instant::now();
-        std::fs::write(&self.file, text)?;
-        self.terminal.wait_for(&[&shows, FLOODED])?;
-        let time = start.elapsed();
-
+        let time = time_save(&self.terminal, &self.file, &text, &[&shows, FLOODED])?;
         self.settle();
         Ok(time)
     }
@@ -248,6 +243,21 @@ fn memory_rows(process: &WatchProcess, what: &str) -> Vec<Row> {
         );
     }
     rows
+}
+
+/// Saves `text` to `file`, and returns the time until one of the `verdicts` is on screen.
+pub(super) fn time_save(
+    terminal: &Terminal,
+    file: &Path,
+    text: &str,
+    verdicts: &[&str],
+) -> anyhow::Result<Duration> {
+    terminal.clear();
+
+    let start = Instant::now();
+    std::fs::write(file, text)?;
+    terminal.wait_for(verdicts)?;
+    Ok(start.elapsed())
 }
 
 /// Waits for the background work that follows a pass, which would skew the next measurement.
