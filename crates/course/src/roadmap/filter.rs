@@ -31,6 +31,7 @@ pub const COMPANIES: [&str; 5] = ["google", "meta", "amazon", "apple", "netflix"
 
 /// The value of `status=` that selects the pending exercises that the learner has worked on.
 const STARTED: &str = "started";
+/// The value of `status=` that selects the stages that only need their check.
 const WAITING: &str = "waiting";
 
 /// Whether an exercise is done.
@@ -80,11 +81,10 @@ enum Condition {
         without_rust: Vec<String>,
     },
     Status {
-        wanted: Vec<Status>,
-        /// The exercises that also match, if `started` is wanted. [`Filter::with_started`] adds them.
-        started: Option<HashSet<String>>,
-        /// The same for `waiting`, whose stages [`Filter::with_waiting`] adds.
-        waiting: Option<HashSet<String>>,
+        /// The names of the statuses, which may include `started` and `waiting`.
+        wanted: Vec<&'static str>,
+        /// The exercises that [`Filter::with_started`] and [`Filter::with_waiting`] have added.
+        names: HashSet<String>,
     },
     /// Some weeks of the learner's roadmap. [`Filter::with_weeks`] adds their exercises.
     Week {
@@ -214,9 +214,10 @@ impl Filter {
 
     /// Returns whether the filter has `status=started`, which needs [`Self::with_started`].
     pub fn asks_for_started(&self) -> bool {
-        self.conditions.iter().any(
-            |condition| matches!(condition, Condition::Status { started, .. } if started.is_some()),
-        )
+        self.conditions.iter().any(|condition| match condition {
+            Condition::Status { wanted, .. } => wanted.contains(&STARTED),
+            _ => false,
+        })
     }
 
     /// Returns whether the filter has `week=`, which needs [`Self::with_weeks`].
@@ -235,29 +236,22 @@ impl Filter {
 
     /// Makes `status=started` select these exercises.
     #[must_use]
-    pub fn with_started(mut self, names: &[String]) -> Self {
-        for condition in &mut self.conditions {
-            if let Condition::Status {
-                started: Some(started),
-                ..
-            } = condition
-            {
-                started.extend(names.iter().cloned());
-            }
-        }
-        self
+    pub fn with_started(self, names: &[String]) -> Self {
+        self.with_status(STARTED, names)
     }
 
     /// Makes `status=waiting` select these stages.
     #[must_use]
-    pub fn with_waiting(mut self, names: &[String]) -> Self {
+    pub fn with_waiting(self, names: &[String]) -> Self {
+        self.with_status(WAITING, names)
+    }
+
+    fn with_status(mut self, status: &'static str, exercises: &[String]) -> Self {
         for condition in &mut self.conditions {
-            if let Condition::Status {
-                waiting: Some(waiting),
-                ..
-            } = condition
+            if let Condition::Status { wanted, names } = condition
+                && wanted.contains(&status)
             {
-                waiting.extend(names.iter().cloned());
+                names.extend(exercises.iter().cloned());
             }
         }
         self
@@ -346,13 +340,8 @@ impl Condition {
             Self::Difficulty(levels) => levels.contains(&exercise.difficulty),
             Self::Concept(concepts) => overlaps(concepts, &exercise.concepts),
             Self::Company(companies) => overlaps(companies, &exercise.companies),
-            Self::Status {
-                wanted,
-                started,
-                waiting,
-            } => {
-                let mut named = [started, waiting].into_iter().flatten();
-                wanted.contains(&status) || named.any(|names| names.contains(&exercise.name))
+            Self::Status { wanted, names } => {
+                wanted.contains(&status.name()) || names.contains(&exercise.name)
             }
             Self::Kind(kinds) => kinds.contains(&exercise.kind.name()),
             Self::Version(languages) => languages.iter().any(|it| exercise.has_version(*it)),
@@ -422,20 +411,15 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
 }
 
 fn status_condition(key: &str, values: &[&str]) -> Result<Condition, FilterError> {
-    let statuses = [Status::Done, Status::Pending];
     let known = [
         Status::Done.name(),
         Status::Pending.name(),
         STARTED,
         WAITING,
     ];
-    let chosen = choose(key, values, &known, |it| it)?;
-
-    let is_chosen = |status: &Status| chosen.contains(&status.name());
     Ok(Condition::Status {
-        wanted: statuses.into_iter().filter(is_chosen).collect(),
-        started: chosen.contains(&STARTED).then(HashSet::new),
-        waiting: chosen.contains(&WAITING).then(HashSet::new),
+        wanted: choose(key, values, &known, |it| it)?,
+        names: HashSet::new(),
     })
 }
 
