@@ -304,6 +304,11 @@ impl Progress {
         }
     }
 
+    /// Returns the learner's place: the exercise that they have left for a review, or else the current one.
+    pub fn place(&self) -> Option<&str> {
+        self.place_before_review().or(self.current.as_deref())
+    }
+
     /// Returns whether the current exercise is under review.
     pub fn is_at_review(&self) -> bool {
         self.current.as_ref().is_some_and(|it| self.in_review(it))

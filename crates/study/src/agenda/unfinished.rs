@@ -57,10 +57,7 @@ pub fn is_started(progress: &Progress, activity: &Activity, name: &str) -> bool 
 
 /// Returns whether an exercise is pending before the learner's place, so that it won't come up by itself.
 fn is_left_behind(progress: &Progress, sequence: &Sequence, name: &str) -> bool {
-    let place = progress
-        .place_before_review()
-        .or(progress.current.as_deref());
-    let place_position = place.and_then(|place| sequence.position(place));
+    let place_position = progress.place().and_then(|place| sequence.position(place));
 
     match (sequence.position(name), place_position) {
         (Some(position), Some(place_position)) => {
@@ -79,7 +76,8 @@ pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> 
     for exercise in course.exercises() {
         let name = &exercise.name;
         let is_started = is_started(progress, activity, name);
-        let was_reset = activity.exercises.get(name).is_some_and(|it| it.was_reset);
+        let effort = activity.exercises.get(name);
+        let was_reset = effort.is_some_and(|effort| effort.was_reset);
         if is_started || (was_reset && is_left_behind(progress, &sequence, name)) {
             started_exercises.push(Unfinished {
                 name: name.clone(),
@@ -89,7 +87,7 @@ pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> 
                 is_on_roadmap: roadmap.iter().any(|it| it.name == *name),
                 is_waiting: progress.is_waiting(name),
                 was_reset: !is_started,
-                last_attempt: activity.exercises.get(name).and_then(|effort| effort.last),
+                last_attempt: effort.and_then(|effort| effort.last),
             });
         }
     }

@@ -121,10 +121,8 @@ impl Week {
 /// Returns the roadmap's next exercises, as they would come if the learner passed each one.
 pub fn next_exercises(course: &Course, progress: &Progress) -> Vec<String> {
     let mut sequence = Sequence::of_roadmap(course, progress);
-    let place = progress
-        .place_before_review()
-        .or(progress.current.as_deref());
-    let current = sequence.resume_at(place.unwrap_or_default()).to_string();
+    let place = progress.place().unwrap_or_default();
+    let current = sequence.resume_at(place).to_string();
     let is_pending = sequence.contains(&current) && !sequence.has_passed_own_tests(&current);
     let all = std::iter::successors(Some(current), |last| {
         if sequence.contains(last) {

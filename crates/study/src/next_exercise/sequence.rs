@@ -304,10 +304,7 @@ pub fn resume_sequence(course: &Course, progress: &mut Progress, place: &str) {
 /// Moves the learner's place back if it needs one of the stages that have just become pending again.
 pub fn return_to_needed_stage(course: &Course, progress: &mut Progress, reopened: &[&str]) {
     let sequence = Sequence::of(course, progress);
-    let Some(place) = progress
-        .place_before_review()
-        .or(progress.current.as_deref())
-    else {
+    let Some(place) = progress.place() else {
         return;
     };
 
