@@ -151,6 +151,14 @@ impl Course {
         self.topic(exercise).sections.get(index)
     }
 
+    /// Returns the title of an exercise's chapter, or of its topic if it has no chapter.
+    pub fn subject_of(&self, exercise: &Exercise) -> &str {
+        match self.section_of(exercise) {
+            Some(section) => &section.title,
+            None => &self.topic(exercise).title,
+        }
+    }
+
     /// Returns all dependency groups.
     pub fn groups(&self) -> &[Group] {
         &self.manifest.groups
@@ -194,6 +202,11 @@ impl Course {
     /// Finds an exercise by its current or former name.
     pub fn exercise(&self, name: &str) -> Option<&Exercise> {
         self.by_name.get(name).map(|&index| &self.exercises[index])
+    }
+
+    /// Returns whether an exercise has this name. A former name doesn't count.
+    pub(crate) fn is_current_name(&self, name: &str) -> bool {
+        self.exercise(name).is_some_and(|it| it.name == name)
     }
 
     /// Returns the names of all exercises, without their aliases.

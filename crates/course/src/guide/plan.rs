@@ -145,10 +145,7 @@ impl Course {
         let is_checklist = |name: &str| guide.checklists.iter().any(|list| list.name == name);
         let is_company = |name: &str| guide.company(name).is_some();
         let is_section = |id: &str| self.section(id).is_some();
-        let is_exercise = |name: &str| {
-            self.exercise(name)
-                .is_some_and(|exercise| exercise.name == name)
-        };
+        let is_exercise = |name: &str| self.is_current_name(name);
 
         for names in plan.sql.values() {
             check("exercise", names, &is_exercise);

@@ -93,11 +93,7 @@ impl Course {
             errors.extend(self.filter_errors(&place, &skill.filters));
 
             for name in &skill.exercises {
-                // An exercise's former name doesn't count.
-                let exists = self
-                    .exercise(name)
-                    .is_some_and(|exercise| exercise.name == *name);
-                if !exists {
+                if !self.is_current_name(name) {
                     errors.push(dangling(&place, "exercise", name));
                 }
             }

@@ -97,11 +97,7 @@ impl Course {
                 }
             }
             for name in &subject.keep {
-                // An exercise's former name doesn't count.
-                let exists = self
-                    .exercise(name)
-                    .is_some_and(|exercise| exercise.name == *name);
-                if !exists {
+                if !self.is_current_name(name) {
                     report(&format!("the exercise \"{name}\" does not exist"));
                 }
             }

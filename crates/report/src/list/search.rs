@@ -32,7 +32,7 @@ pub(super) fn search_results(
         } else if let Some(company_headings) = &company_headings {
             company_headings.get(&*exercise.name).unwrap_or(&UNRANKED)
         } else {
-            chapter(learner.course, exercise)
+            learner.course.subject_of(exercise)
         };
         listing.exercise(heading, exercise);
     }
@@ -169,14 +169,6 @@ fn companies(filters: &[String]) -> Vec<String> {
     let lists = filters.iter().filter_map(|of| of.strip_prefix("company="));
     let names = lists.flat_map(|names| names.split(','));
     names.map(|name| name.trim().to_lowercase()).collect()
-}
-
-/// Returns the heading to list an exercise under: its chapter, or its topic if it has no chapter.
-fn chapter<'t>(course: &'t Course, exercise: &Exercise) -> &'t str {
-    match course.section_of(exercise) {
-        Some(section) => &section.title,
-        None => &course.topic(exercise).title,
-    }
 }
 
 /// Describes what each company named in a `company=` filter emphasizes in interviews.

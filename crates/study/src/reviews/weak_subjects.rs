@@ -52,7 +52,7 @@ pub fn weak_subjects<'c>(
             && let Some(remedy) = remedy(progress, exercise)
         {
             helped_exercises.push(Helped {
-                subject: subject_of(course, exercise),
+                subject: course.subject_of(exercise),
                 round,
                 remedy,
             });
@@ -93,13 +93,6 @@ fn latest_round<'a>(progress: &Progress, activity: &'a Activity, name: &str) -> 
 
 fn weight(round: &Round) -> u32 {
     round.hints + SOLUTION_WEIGHT * u32::from(round.solution)
-}
-
-fn subject_of<'c>(course: &'c Course, exercise: &Exercise) -> &'c str {
-    match course.section_of(exercise) {
-        Some(section) => &section.title,
-        None => &course.topic(exercise).title,
-    }
 }
 
 /// Returns `None` if the learner can't work on the exercise, or has passed one that can't be reviewed,
