@@ -9,21 +9,22 @@ mod relocate;
 mod search;
 mod sql;
 mod terraform;
+mod warnings;
 mod yaml;
 
 pub use relocate::relocate_failure;
+pub use warnings::is_suspicious_warning;
 
 use backlings_course::{Exercise, File};
 use backlings_judge::markers::UNKNOWN_KEY;
-use backlings_judge::{Diagnostic, Failure, Frame, Location, Sources, Trace, TraceKind, Verdict};
+use backlings_judge::{Failure, Frame, Location, Sources, Trace, TraceKind, Verdict};
 
 use search::{Line, Text};
+use warnings::telling_warning;
 
 /// The files that the simulators read, apart from Dockerfiles.
 const CONFIGURATION: [&str; 5] = [".yaml", ".yml", ".json", ".tf", ".tfvars"];
 const CODE: [&str; 3] = [".rs", ".py", ".go"];
-/// rustc's warnings about code that never runs, which is almost always why a test fails.
-const TELLING_WARNINGS: [&str; 2] = ["futures do nothing unless", "iterators are lazy"];
 /// An error is described within this many bytes. Any more are data.
 const MAX_MESSAGE_BYTES: usize = 4096;
 
@@ -61,20 +62,6 @@ pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut V
 fn ignored_key<'t>(notes: &[String], texts: &'t [Text]) -> Option<Line<'t>> {
     let note = notes.iter().find(|note| note.contains(UNKNOWN_KEY))?;
     yaml::find(note, &Vec::from_iter(texts))
-}
-
-fn telling_warning(diagnostics: &[Diagnostic], dir: &str, files: &[File]) -> Option<Trace> {
-    diagnostics.iter().find_map(|diagnostic| {
-        let text = console::strip_ansi_codes(&diagnostic.rendered);
-        let is_telling = |line: &&str| TELLING_WARNINGS.iter().any(|it| line.contains(it));
-        let (_, note) = text.lines().find(is_telling)?.split_once("note: ")?;
-
-        Some(Trace {
-            kind: TraceKind::Warning,
-            summary: format!("warning: {note}"),
-            frame: Some(frame_at(diagnostic.location.as_ref()?, dir, files)?),
-        })
-    })
 }
 
 /// Returns the frame for a location, if that is in one of the learner's `files` in `dir`.

@@ -1,6 +1,6 @@
 //! Tests with the simulators' real messages.
 
-use backlings_judge::Level;
+use backlings_judge::{Diagnostic, Level};
 
 use super::*;
 

@@ -11,16 +11,6 @@ use crate::style::Style;
 /// How many rows of a title, a label or a suggestion keep their rank. Types can fill many more.
 const MAX_ROWS: usize = 3;
 
-/// The titles of the warnings that tend to mean a bug, as opposed to clutter such as an unused import.
-const SUSPICIOUS_WARNINGS: [&str; 6] = [
-    "unused variable",
-    "that must be used",
-    "value assigned to",
-    "is assigned to, but never used",
-    "unreachable ",
-    "without recursing",
-];
-
 /// The part of a message that a line is in.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
@@ -74,13 +64,7 @@ pub(super) fn rows(diagnostic: &Diagnostic, format: Format<'_>) -> Vec<Row> {
     rows
 }
 
-/// Returns whether a warning may explain why a test fails.
-pub(super) fn is_suspicious(warning: &Diagnostic) -> bool {
-    let title = unstyled(warning.rendered.lines().next().unwrap_or_default());
-    SUSPICIOUS_WARNINGS.iter().any(|it| title.contains(it))
-}
-
-/// Ranks such a warning for a place below a failure, where its title and location are enough.
+/// Ranks a suspicious warning for a place below a failure, where its title and location are enough.
 pub(super) fn rows_below_failure(warning: &Diagnostic, format: Format<'_>) -> Vec<Row> {
     let mut rows = rows(warning, format);
     let title_rows = rows.iter().take_while(|row| row.rank.tier == Tier::Cause);

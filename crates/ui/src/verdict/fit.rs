@@ -1,6 +1,7 @@
 //! Fits a verdict into the available rows and summarizes what is left out.
 
 use backlings_base::text::{self, count};
+use backlings_diagnosis::is_suspicious_warning;
 use backlings_judge::Verdict;
 
 use super::block::{Block, blocks};
@@ -61,7 +62,7 @@ fn take_opening(verdict: &Verdict, blocks: &mut Vec<Block<'_>>, format: Format<'
 
     let is_bug = matches!(&first, Block::Failures(group) if !group[0].is_todo());
     let is_suspicious =
-        |block: &Block<'_>| matches!(block, Block::Warning(it) if diagnostics::is_suspicious(it));
+        |block: &Block<'_>| matches!(block, Block::Warning(it) if is_suspicious_warning(it));
     if is_bug
         && let Some(index) = blocks.iter().position(is_suspicious)
         && let Block::Warning(warning) = blocks.remove(index)
