@@ -3,21 +3,22 @@
 //! Each runtime's file parses that runtime's formats. All of them see every log, because a project
 //! doesn't have to say which language it is in.
 
-pub(crate) mod exercise;
-pub(crate) mod service;
-use backlings_judge::Trace;
-
 mod error;
+pub(crate) mod exercise;
 mod go;
 mod hang;
 mod learner_code;
+pub mod log_line;
 mod node;
 mod plain;
 mod python;
 mod rust;
+pub(crate) mod service;
 mod structured;
 #[cfg(test)]
 mod tests;
+
+use backlings_judge::Trace;
 
 pub(crate) use hang::{CpuUse, without_stacks};
 use learner_code::LearnerCode;

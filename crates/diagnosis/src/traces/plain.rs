@@ -3,35 +3,17 @@
 //! A stack trace lists its innermost frame next to the error: above it in Python, and below it in
 //! other languages. So the learner's line is the closest one that belongs to the same message.
 
-use backlings_judge::{Trace, markers};
+use backlings_judge::Trace;
 
 use super::error::Reported;
 use super::learner_code::{LearnerCode, SourceLine};
-use super::structured;
+use super::{log_line, structured};
 
 /// Older lines are unlikely to be about the failure.
 const RECENT_LINES: usize = 20;
 
-const ERROR_WORDS: [&str; 5] = ["error", "exception", "panic", "fatal", "failed"];
-
-/// Lines that say nothing about the cause: progress, access logs, and Gunicorn's reports of a worker's
-/// exit.
-const ROUTINE: [&str; 11] = [
-    "[info]",
-    " http/1.1\" ",
-    "status=",
-    "\"status\":",
-    "status code: 5",
-    "exit status ",
-    "] worker (pid:",
-    "] shutting down: master",
-    "] reason: ",
-    "gunicorn.errors.haltserver",
-    markers::EMPTY_LOG,
-];
-
 pub(super) fn logged_error(lines: &[&str], code: &LearnerCode<'_>) -> Option<Trace> {
-    let error = recent_messages(lines).find(|&index| has_any(lines[index], &ERROR_WORDS));
+    let error = recent_messages(lines).find(|&index| log_line::is_error(lines[index]));
 
     // The error may be indented, and the message that introduces it says less.
     let start = error.or_else(|| recent_messages(lines).last()).unwrap_or(0);
@@ -40,19 +22,17 @@ pub(super) fn logged_error(lines: &[&str], code: &LearnerCode<'_>) -> Option<Tra
 }
 
 pub(super) fn last_message(lines: &[&str], code: &LearnerCode<'_>) -> Option<Trace> {
-    let index = recent_messages(lines).find(|&index| !has_any(lines[index], &["listening"]))?;
+    let index = recent_messages(lines).find(|&index| !log_line::announces_address(lines[index]))?;
     Some(trace(lines, index, code))
 }
 
 /// Returns the indexes of the lines that start a message, newest first.
 fn recent_messages(lines: &[&str]) -> impl Iterator<Item = usize> {
-    let is_routine = |line: &str| has_any(line, &ROUTINE) && !structured::has_error(line);
-
     let newest_first = (0..lines.len()).rev();
     newest_first
         .filter(|&index| !continues_message(lines[index]))
         .take(RECENT_LINES)
-        .filter(move |&index| !is_routine(lines[index]))
+        .filter(|&index| !log_line::is_routine(lines[index]))
 }
 
 /// Returns whether a line is blank, indented, part of a drawn box or a stack frame.
@@ -75,11 +55,6 @@ fn is_frame(line: &str) -> bool {
 fn names_error(line: &str) -> bool {
     let word = line.split_whitespace().next().unwrap_or_default();
     word == "panic:" || word.ends_with("Error:") || word.ends_with("Exception:")
-}
-
-fn has_any(line: &str, words: &[&str]) -> bool {
-    let line = line.to_lowercase();
-    words.iter().any(|word| line.contains(word))
 }
 
 /// Describes the message on the line with this index.
