@@ -1,7 +1,7 @@
 //! Chooses the one piece of advice that a verdict gets. ARCHITECTURE.md states the order.
 
 use backlings_course::advice::{Rank, Remedy};
-use backlings_judge::{Certainty, KnownMistake, TraceKind, Verdict};
+use backlings_judge::{Certainty, KnownMistake, Verdict};
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Advice {
@@ -45,7 +45,7 @@ pub(crate) fn choose(
 
 fn has_service_crashed(verdict: &Verdict) -> bool {
     let trace = verdict.first_failure().and_then(|it| it.trace.as_ref());
-    verdict.of_project && trace.is_some_and(|it| it.kind == TraceKind::Error && it.frame.is_some())
+    verdict.of_project && trace.is_some_and(|it| it.is_located_error())
 }
 
 impl Advice {
@@ -70,7 +70,7 @@ impl Advice {
 
 #[cfg(test)]
 mod tests {
-    use backlings_judge::{Failure, Frame, Trace, VerdictKind};
+    use backlings_judge::{Failure, Frame, Trace, TraceKind, VerdictKind};
 
     use super::*;
 

@@ -47,6 +47,13 @@ pub struct Trace {
     pub frame: Option<Frame>,
 }
 
+impl Trace {
+    /// Returns whether this is an error on a known line of the learner's code.
+    pub fn is_located_error(&self) -> bool {
+        self.kind == TraceKind::Error && self.frame.is_some()
+    }
+}
+
 /// What a [`Trace`] reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TraceKind {

@@ -1,7 +1,7 @@
 //! Orders a verdict's failures, so that the one that explains the others comes first.
 
 use super::markers;
-use crate::{Failure, TraceKind, Verdict};
+use crate::{Failure, Verdict};
 
 /// How much a failure says about the others, from most to least.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -43,7 +43,7 @@ impl Verdict {
         }
 
         match &failure.trace {
-            Some(trace) if trace.kind == TraceKind::Error && trace.frame.is_some() => Role::Crash,
+            Some(trace) if trace.is_located_error() => Role::Crash,
             _ => Role::Ordinary,
         }
     }
@@ -52,7 +52,7 @@ impl Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Frame, Trace};
+    use crate::{Frame, Trace, TraceKind};
 
     fn order(of_project: bool) -> String {
         let failure = |test: &str, message: &str| Failure {

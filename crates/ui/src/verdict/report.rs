@@ -1,7 +1,7 @@
 //! Lays out a failure's details: a stage's exchange, log and replay command, or a traceback.
 
 use backlings_judge::markers::{ASIDE_LABELS, REPRODUCTION_REMARK};
-use backlings_judge::{Failure, Section, SectionKind, Trace, TraceKind};
+use backlings_judge::{Failure, Section, SectionKind, Trace};
 
 use super::passages::{Passage, TRACEBACK, passages};
 use super::rows::{Link, MAX_DISTANCE, Rank, Row, Tier, bind, demote_after, distant, join};
@@ -66,8 +66,7 @@ struct Report<'a> {
 impl Report<'_> {
     /// Returns whether the learner already sees an error along with their line.
     fn is_explained(&self) -> bool {
-        self.trace
-            .is_some_and(|trace| trace.kind == TraceKind::Error && trace.frame.is_some())
+        self.trace.is_some_and(Trace::is_located_error)
     }
 
     fn labeled(&self, section: &Section<'_>) -> Vec<Row> {
