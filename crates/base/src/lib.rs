@@ -9,6 +9,7 @@ pub mod file_manager;
 pub mod fs_util;
 pub mod installation;
 pub mod invisible;
+pub mod iter;
 pub mod logging;
 pub mod paths;
 pub mod pinned_dir;

@@ -5,7 +5,7 @@ pub mod shell;
 mod spacing;
 mod wrapping;
 
-pub use spacing::{one_line, pad, pad_left, skip_printable_ascii, width};
+pub use spacing::{indentation, one_line, pad, pad_left, skip_printable_ascii, width};
 pub use wrapping::{fold, fold_at_spaces, fold_code, fold_hanging, words, wrap};
 
 /// Escapes plain text, such as `Option<T>`, for use within one line of Markdown.

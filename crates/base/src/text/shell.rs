@@ -1,6 +1,6 @@
 //! Wraps shell commands with backslashes, so that they still work when they are copied.
 
-use super::spacing::width;
+use super::spacing::{indentation, width};
 
 /// The programs that messages and chapters ask the learner to run.
 const PROGRAMS: &[&str] = &[
@@ -89,7 +89,7 @@ impl Script {
             return vec![line.trim_end().into()];
         }
 
-        let indent = &line[..line.len() - line.trim_start().len()];
+        let indent = &line[..indentation(line)];
         let code = line[..line.len() - comment.len()].trim_end();
 
         let mut rows = Vec::new();

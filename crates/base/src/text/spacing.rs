@@ -18,6 +18,11 @@ pub fn skip_printable_ascii(mut rest: &[u8]) -> &[u8] {
     rest
 }
 
+/// Returns the length of a line's leading whitespace, in bytes.
+pub fn indentation(line: &str) -> usize {
+    line.len() - line.trim_start().len()
+}
+
 /// Pads `text` on the right to at least `columns` columns.
 pub fn pad(text: &str, columns: usize) -> String {
     let missing = columns.saturating_sub(width(text));

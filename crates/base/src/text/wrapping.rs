@@ -26,13 +26,13 @@ pub fn fold_at_spaces(line: &str, columns: usize) -> Vec<String> {
 /// Like [`fold_at_spaces`], but continuation rows are indented like the first row, and by at least
 /// two columns.
 pub fn fold_hanging(line: &str, columns: usize) -> Vec<String> {
-    fold_with_indent(line, columns, indentation(line).max(2))
+    fold_with_indent(line, columns, visible_indentation(line).max(2))
 }
 
 /// Like [`fold_at_spaces`], but continuation rows are indented further than the first row, so that
 /// they don't look like lines of their own.
 pub fn fold_code(line: &str, columns: usize) -> Vec<String> {
-    fold_with_indent(line, columns, indentation(line) + 4)
+    fold_with_indent(line, columns, visible_indentation(line) + 4)
 }
 
 fn fold_with_indent(line: &str, columns: usize, indent: usize) -> Vec<String> {
@@ -43,7 +43,7 @@ fn fold_with_indent(line: &str, columns: usize, indent: usize) -> Vec<String> {
     flow(line, columns, "", &" ".repeat(indent.min(columns / 2)))
 }
 
-fn indentation(line: &str) -> usize {
+fn visible_indentation(line: &str) -> usize {
     let plain = strip_ansi_codes(line);
     plain.len() - plain.trim_start_matches(' ').len()
 }

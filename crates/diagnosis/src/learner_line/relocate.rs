@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use backlings_base::iter::only;
 use backlings_base::paths;
 use backlings_base::syntax::Syntax;
 use backlings_base::text::{and_list, is_word_break};
@@ -146,7 +147,7 @@ fn called_function(
     functions.dedup();
 
     let function = match functions[..] {
-        [only] => only,
+        [function] => function,
         _ => named_function(input, &functions)?,
     };
 
@@ -166,13 +167,12 @@ fn named_function<'f>(input: &str, functions: &[&'f str]) -> Option<&'f str> {
 
 /// Returns the line that defines a function, unless several types have a method of that name.
 fn only_definition(code: &str, function: &str) -> Option<usize> {
-    let mut definitions = code
+    let definitions = code
         .lines()
         .zip(1..)
         .filter(|(line, _)| defined_function(line) == Some(function));
 
-    let (_, number) = definitions.next()?;
-    definitions.next().is_none().then_some(number)
+    only(definitions).map(|(_, number)| number)
 }
 
 /// Returns the name of the function whose definition starts on this line.

@@ -1,6 +1,7 @@
 //! Searches a file of any format for the line numbers and the values in a message.
 
 use backlings_base::encoding::without_bom;
+use backlings_base::iter::only;
 use backlings_base::syntax::Syntax;
 use backlings_course::File;
 use backlings_judge::Frame;
@@ -81,13 +82,6 @@ pub(super) fn leading_number(text: &str) -> Option<usize> {
         .next()?
         .parse()
         .ok()
-}
-
-/// Returns the only item, if there is exactly one.
-pub(super) fn only<T>(items: impl IntoIterator<Item = T>) -> Option<T> {
-    let mut items = items.into_iter();
-    let first = items.next()?;
-    items.next().is_none().then_some(first)
 }
 
 /// Finds a reference such as `queries.sql:3` or `main.tf, line 3`.

@@ -1,9 +1,10 @@
 //! Finds the line of a Terraform error, which starts with an address such as `aws_vpc.this: `.
 
+use backlings_base::iter::only;
 use backlings_base::text::is_word_break;
 use backlings_judge::markers::{DECLARED_TWICE, FAILED_FUNCTION};
 
-use super::search::{Line, MAX_TERMS, Text, bare_terms, only, quoted_terms};
+use super::search::{Line, MAX_TERMS, Text, bare_terms, quoted_terms};
 
 pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
     let files = texts.iter().filter(|text| text.name.ends_with(".tf"));

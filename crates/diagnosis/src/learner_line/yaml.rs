@@ -3,11 +3,12 @@
 //! The parsed values have no positions, so this follows the indentation. A path into a flow
 //! collection or an alias ends at the line where that starts.
 
+use backlings_base::iter::only;
 use backlings_base::text::has_word;
 use backlings_judge::markers::{self, INVALID_OBJECT, KIND_VERSION, UNKNOWN_KIND};
 
 use super::has_extension;
-use super::search::{Line, MAX_TERMS, Text, leading_number, only, quoted_terms};
+use super::search::{Line, MAX_TERMS, Text, leading_number, quoted_terms};
 
 const EXTENSIONS: [&str; 2] = [".yaml", ".yml"];
 

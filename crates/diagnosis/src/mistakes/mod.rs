@@ -3,6 +3,7 @@
 mod certainty;
 pub(crate) mod symptoms;
 
+use backlings_base::iter::only;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures, steps};
 use backlings_judge::markers::{PARTIAL_SOLUTION, TODO_PREFIX};
@@ -152,15 +153,12 @@ fn recognize_stopped<'a>(
     passed: &[String],
 ) -> Option<&'a str> {
     let seen = &seen.messages;
-    let mut matching = signatures.wrong.iter().filter(|(_, known)| {
+    let matching = signatures.wrong.iter().filter(|(_, known)| {
         let same = |(test, message)| known.messages.get(test) == Some(message);
         let fails = |test| known.tests.contains(test);
         !seen.is_empty() && seen.iter().all(same) && !passed.iter().any(fails)
     });
-    match (matching.next(), matching.next()) {
-        (Some((name, _)), None) => Some(name),
-        _ => None,
-    }
+    only(matching).map(|(name, _)| name.as_str())
 }
 
 /// Returns whether some steps are still unimplemented. Failures caused by missing steps say nothing

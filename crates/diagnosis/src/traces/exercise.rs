@@ -1,6 +1,7 @@
 //! Turns the stack of a code exercise's test into a trace.
 
-use backlings_judge::source_lines::{code, indentation, loop_keyword};
+use backlings_base::text::indentation;
+use backlings_judge::source_lines::{code, loop_keyword};
 use backlings_judge::{Frame, Location, Request, Stack, Trace, TraceKind};
 
 use super::LearnerCode;

@@ -5,6 +5,7 @@ use std::fmt;
 use std::path::Path;
 
 use backlings_base::encoding::without_bom;
+use backlings_base::iter::only;
 use backlings_course::File;
 use backlings_judge::{Frame, Location};
 
@@ -81,15 +82,12 @@ impl<'a> LearnerCode<'a> {
     /// Looks up `name:line`, if only one directory has a file of that name.
     pub(super) fn locate_by_name(&self, location: &str) -> Option<SourceLine<'a>> {
         let location = Location::from(location);
-        let mut paths = self
+        let paths = self
             .files
             .keys()
             .filter(|path| Path::new(path).ends_with(&location.path));
 
-        match (paths.next(), paths.next()) {
-            (Some(path), None) => self.line(path, location.line?),
-            _ => None,
-        }
+        self.line(only(paths)?, location.line?)
     }
 
     /// Returns the only line that matches in the files whose names end with `suffix`. `matches` gets
@@ -110,7 +108,7 @@ impl<'a> LearnerCode<'a> {
                 previous = line;
             }
         }
-        (found.len() == 1).then(|| found[0])
+        only(found)
     }
 
     /// Makes the paths in `text` relative to the learner's directory.

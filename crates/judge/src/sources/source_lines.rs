@@ -1,6 +1,7 @@
 //! Reads and rewrites the lines of an answer to a code exercise.
 
 use backlings_base::encoding::without_bom;
+use backlings_base::text::indentation;
 use backlings_course::{File, Runner};
 
 use crate::Sources;
@@ -79,10 +80,6 @@ pub fn loop_keyword(statement: &str) -> Option<&str> {
         "loop" if unlabeled["loop".len()..].trim_start().starts_with('{') => Some("loop"),
         _ => None,
     }
-}
-
-pub fn indentation(line: &str) -> usize {
-    line.len() - line.trim_start().len()
 }
 
 #[cfg(test)]

@@ -3,6 +3,8 @@
 
 use std::path::{Path, PathBuf};
 
+use backlings_base::iter::only;
+
 use super::known::{Interface, JETBRAINS, Syntax, program_name};
 use super::system::System;
 use super::{Editor, Origin, vscode};
@@ -145,11 +147,7 @@ fn jetbrains(system: &System<'_>) -> Option<PathBuf> {
     }
 
     // With several IDEs installed, a guess could start the wrong one.
-    let mut launchers = JETBRAINS.iter().filter_map(|name| system.find(name));
-    match (launchers.next(), launchers.next()) {
-        (Some(only), None) => Some(only),
-        _ => None,
-    }
+    only(JETBRAINS.iter().filter_map(|name| system.find(name)))
 }
 
 /// Finds the script that starts an older IDE, if `executable` is the Java that the IDE bundles.

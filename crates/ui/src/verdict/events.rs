@@ -1,5 +1,6 @@
 //! Ranks a timeline, a call log or a connection's traffic, whose end matters most.
 
+use backlings_base::text::indentation;
 use backlings_judge::markers::{CLIENT_SENDS, INJECTED_FAULT};
 
 use super::rows::{Link, Rank, Row, Tier, demote_after, distant, ranked};
@@ -58,6 +59,5 @@ pub(super) fn rows(
 
 /// Returns whether a line continues the sentence of the event above it.
 fn continues(above: &str, line: &str) -> bool {
-    let indent = |line: &str| line.len() - line.trim_start().len();
-    indent(line) > indent(above) && line.trim_start().starts_with(char::is_lowercase)
+    indentation(line) > indentation(above) && line.trim_start().starts_with(char::is_lowercase)
 }

@@ -142,11 +142,10 @@ fn column_of(position: Position, lines: &[String]) -> usize {
 
 /// Keeps a row that ends in a colon together with the indented row that it introduces.
 fn keep_with_introductions(rows: &mut [Row]) {
-    let indent = |row: &Row| row.text.len() - row.text.trim_start().len();
     for index in 1..rows.len() {
         if let [above, row] = &mut rows[index - 1..=index]
             && above.text.ends_with(':')
-            && indent(row) > indent(above)
+            && text::indentation(&row.text) > text::indentation(&above.text)
         {
             row.link = Link::Bound;
         }

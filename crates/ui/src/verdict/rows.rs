@@ -303,8 +303,7 @@ fn marked_before(row: &str, format: Format<'_>) -> String {
 
 /// Returns the row that replaces `hidden` rows of a table, of which `first` is one.
 fn table_gap(first: &str, hidden: usize, format: Format<'_>) -> String {
-    let first = strip_ansi_codes(first);
-    let indent = first.len() - first.trim_start().len();
+    let indent = text::indentation(&strip_ansi_codes(first));
 
     let mark = format.style.mark(Mark::Cut);
     let gap = format!("{mark} {}", count(hidden, "more row"));
