@@ -101,10 +101,7 @@ fn recognize_in_part(signatures: &ExpectedFailures, verdict: &Verdict) -> Option
 
 /// Recognizes a mistake from the first failure alone, because named queries are independent.
 fn recognize_first(signatures: &ExpectedFailures, verdict: &Verdict) -> Option<String> {
-    let first = verdict
-        .failures
-        .iter()
-        .find(|it| !it.message.starts_with(TODO_PREFIX))?;
+    let first = verdict.failures.iter().find(|it| !it.is_todo())?;
     let mut seen = verdict.failure_summary();
     seen.messages.retain(|test, _| *test == first.test);
     recognize_stopped(signatures, &seen, &verdict.passed).map(str::to_string)

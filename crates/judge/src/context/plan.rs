@@ -59,11 +59,8 @@ impl TestPlan {
         Self {
             interactive: true,
             filter,
-            first: Vec::new(),
-            open_part: None,
-            parts_passed_before: 0,
             show_output,
-            stage_scope: StageScope::All,
+            ..COMPLETE.clone()
         }
     }
 

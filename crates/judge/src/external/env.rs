@@ -16,7 +16,7 @@ pub fn set_env(env: &mut Overrides, name: &str, value: impl AsRef<OsStr>) {
 const INHERITED: [&str; 3] = ["PATH", "PATHEXT", "SYSTEMROOT"];
 
 /// Returns the overrides that hide the learner's environment variables from a job.
-pub fn empty_env() -> Vec<(OsString, Option<OsString>)> {
+pub fn empty_env() -> Overrides {
     let inherited = |name: &OsString| INHERITED.iter().any(|it| name.eq_ignore_ascii_case(it));
     // The supervisor replaces these with the job's own temporary directory.
     let temporary = |name: &OsString| ["TMPDIR", "TMP", "TEMP"].iter().any(|it| name == it);

@@ -218,8 +218,6 @@ fn panic_before_exit(test: &str, text: &str) -> Option<Failure> {
         message: panic.message,
         location: Some(panic.location),
         output: panic.rest,
-        details: String::new(),
-        stack: None,
-        trace: None,
+        ..Failure::default()
     })
 }

@@ -164,9 +164,7 @@ pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
             message: panic.message,
             location: Some(panic.location),
             output: without_library_notices(&panic.rest),
-            details: String::new(),
-            stack: None,
-            trace: None,
+            ..Failure::default()
         };
     }
 
