@@ -19,10 +19,9 @@ pub fn relocate_errors(
     sources: &Sources,
     verdict: &mut Verdict,
 ) {
-    verdict
-        .diagnostics
-        .iter_mut()
-        .for_each(held_value::relocate);
+    for diagnostic in &mut verdict.diagnostics {
+        held_value::relocate(diagnostic);
+    }
 
     let is_compiled = matches!(exercise.runner(), Runner::Rust | Runner::Go);
     if !is_compiled || exercise.edits_project() || errors(verdict).next().is_none() {

@@ -199,7 +199,8 @@ fn is_called_by_library(calls: &[Call<'_>], code: &LearnerCode<'_>) -> bool {
     };
 
     calls.windows(2).any(|pair| {
-        let (callee, caller) = (&pair[0], &pair[1]);
+        let callee = &pair[0];
+        let caller = &pair[1];
         callee.locate(code).is_some() && caller.locate(code).is_none() && !only_starts_code(caller)
     })
 }

@@ -38,10 +38,10 @@ pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
 
     let mut trace = report.trace();
     let mut details = report.shortened();
-    if trace
-        .take_if(|trace| report.is_from_other_connection(trace))
-        .is_some()
+    if let Some(found) = &trace
+        && report.is_from_other_connection(found)
     {
+        trace = None;
         details = format!("{OTHER_CONNECTION_NOTE}\n{details}");
     }
 

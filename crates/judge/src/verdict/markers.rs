@@ -42,8 +42,8 @@ pub const GOT_LABEL: &str = "got:";
 /// panic instead of the assertion.
 pub const CAUGHT_PANIC: &str = "\nactual:   panicked: ";
 
-/// Precedes the actual status code in a message from `blackbox`. The hint about a quoted JSON string
-/// depends on that code.
+/// Precedes the actual status code in a message from `blackbox`. Many rules of the course's advice
+/// match it.
 pub const ACTUAL_STATUS: &str = "got ";
 
 // Text that varies between runs
@@ -173,7 +173,7 @@ pub const ASIDE_LABELS: [&str; 6] = [
 /// log after a 5xx status.
 pub const RESPONSE_LABEL: &str = "Response:";
 
-/// Labels the service's log in the reports of every project's crate. The judge finds the error in it.
+/// Labels the service's log in the reports of every project's crate. The diagnosis finds the error in it.
 pub const LOG_LABEL: &str = "Log:";
 
 /// Takes the place of [`LOG_LABEL`] when `blackbox` quotes the end of the whole log.
@@ -182,8 +182,8 @@ pub const LOG_TAIL_LABEL: &str = "Log tail:";
 /// Takes the place of an empty log in `blackbox`'s report, so it isn't quoted as the service's words.
 pub const EMPTY_LOG: &str = "(the service printed nothing)";
 
-/// Labels what `subprocess` finds out about a service that doesn't respond. The judge finds the line
-/// that waits or loops in it.
+/// Labels what `subprocess` finds out about a service that doesn't respond. The diagnosis finds the
+/// line that waits or loops in it.
 pub const STACKS_LABEL: &str = "Stacks:";
 
 /// Follows [`STACKS_LABEL`] unless the service is idle.

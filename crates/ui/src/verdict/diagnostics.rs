@@ -71,17 +71,17 @@ pub(super) fn rows_below_failure(warning: &Diagnostic, format: Format<'_>) -> Ve
     let title_rows = title_rows.count();
 
     let (title, rest) = rows.split_at_mut(title_rows);
-    title
-        .iter_mut()
-        .for_each(|row| row.rank = Tier::Input.into());
+    for row in title.iter_mut() {
+        row.rank = Tier::Input.into();
+    }
     bind(title);
 
     if let [location, snippet @ ..] = rest {
         location.rank = Tier::Input.at(3);
         location.link = Link::Depends;
-        snippet
-            .iter_mut()
-            .for_each(|row| row.rank = Tier::Extra.into());
+        for row in snippet.iter_mut() {
+            row.rank = Tier::Extra.into();
+        }
         bind(snippet);
     }
     if let Some(last) = title.last_mut() {
