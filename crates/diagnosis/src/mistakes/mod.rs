@@ -3,6 +3,7 @@
 mod certainty;
 pub(crate) mod symptoms;
 
+use backlings_base::iter::only;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures, steps};
 use backlings_judge::markers::{PARTIAL_SOLUTION, TODO_PREFIX};
@@ -100,10 +101,7 @@ fn recognize_in_part(signatures: &ExpectedFailures, verdict: &Verdict) -> Option
 
 /// Recognizes a mistake from the first failure alone, because named queries are independent.
 fn recognize_first(signatures: &ExpectedFailures, verdict: &Verdict) -> Option<String> {
-    let first = verdict
-        .failures
-        .iter()
-        .find(|it| !it.message.starts_with(TODO_PREFIX))?;
+    let first = verdict.failures.iter().find(|it| !it.is_todo())?;
     let mut seen = verdict.failure_summary();
     seen.messages.retain(|test, _| *test == first.test);
     recognize_stopped(signatures, &seen, &verdict.passed).map(str::to_string)
@@ -152,15 +150,12 @@ fn recognize_stopped<'a>(
     passed: &[String],
 ) -> Option<&'a str> {
     let seen = &seen.messages;
-    let mut matching = signatures.wrong.iter().filter(|(_, known)| {
+    let matching = signatures.wrong.iter().filter(|(_, known)| {
         let same = |(test, message)| known.messages.get(test) == Some(message);
         let fails = |test| known.tests.contains(test);
         !seen.is_empty() && seen.iter().all(same) && !passed.iter().any(fails)
     });
-    match (matching.next(), matching.next()) {
-        (Some((name, _)), None) => Some(name),
-        _ => None,
-    }
+    only(matching).map(|(name, _)| name.as_str())
 }
 
 /// Returns whether some steps are still unimplemented. Failures caused by missing steps say nothing
