@@ -45,7 +45,7 @@ pub struct Options {
     /// recorded
     #[arg(long, value_name = "N")]
     seed: Option<u64>,
-    /// Also check your files with the real tool that the exercise simulates, such as Terraform
+    /// Also try your files with the real tool that the exercise simulates, such as Terraform
     #[arg(long, conflicts_with_all = ["test", "seed"])]
     real: bool,
     #[command(flatten)]
@@ -212,7 +212,7 @@ fn no_real_check(context: &Context, exercise: &Exercise) -> UsageError {
         .collect();
 
     let mut message = format!(
-        "{} has no check with a real tool, so run it without `--real`",
+        "{} has no real tool, so run it without `--real`",
         exercise.name
     );
     if !names.is_empty() {

@@ -46,10 +46,10 @@ pub fn render(note: &Note, audience: Audience) -> String {
             language.name()
         ),
         Note::RealCheck { tools, .. } if audience == Audience::Watch => {
-            format!("These tests use a simulator. Press e to also check your work with {tools}.")
+            format!("These tests use a simulator. Press e to also try your work with {tools}.")
         }
         Note::RealCheck { exercise, tools } => format!(
-            "These tests use a simulator. To also check your work with {tools}, run `backlings run \
+            "These tests use a simulator. To also try your work with {tools}, run `backlings run \
              {exercise} --real`."
         ),
         Note::Server(command) => format!("Server: `{command}`"),

@@ -56,17 +56,17 @@ fn headline(report: &Report) -> (Mark, String) {
         Outcome::Unsupported(reason) => (
             Mark::Attention,
             format!(
-                "Not checked with the real tool: {reason}.\nThe check runs offline, so that it \
-                 can't affect your infrastructure. Remove that part to run it."
+                "The real tool was skipped: {reason}.\nIt runs offline, so that it \
+                 can't affect your infrastructure. Remove that feature to run it."
             ),
         ),
         Outcome::CompileFailed => (
             Mark::Attention,
-            "Not checked with the real tool, because your code doesn't compile.".into(),
+            "The real tool didn't run, because your code doesn't compile.".into(),
         ),
         Outcome::Environment(error) => (
             Mark::Attention,
-            format!("Not checked with the real tool: {}", error.what),
+            format!("The real tool didn't run: {}", error.what),
         ),
     }
 }

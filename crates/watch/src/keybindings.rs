@@ -123,7 +123,7 @@ pub const MAIN: &[(&str, &[Binding])] = &[
         binding(&[Key::Char('r')], Action::Run, "rerun the tests"),
         binding(&[Key::Char('f')], Action::Focus, "run only the first failing test until it passes"),
         binding(&[Key::Char('d')], Action::ShowOutput, "show or hide the debug output of passing tests"),
-        binding(&[Key::Char('e')], Action::RealCheck, "check with the real external tool, such as Terraform"),
+        binding(&[Key::Char('e')], Action::RealCheck, "run the real external tool, such as Terraform"),
     ]),
     ("Reviews and interviews", &[
         binding(&[Key::Char('v')], Action::Review, "review an exercise that is due (asks first)"),

@@ -268,7 +268,7 @@ fn the_report_says_what_was_skipped_or_left_behind() {
     for text in [
         "not started",
         "Run `docker image rm",
-        "pod.yaml wasn't checked",
+        "pod.yaml wasn't validated",
     ] {
         assert_has(&messages, text);
     }

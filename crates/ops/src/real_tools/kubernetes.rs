@@ -20,7 +20,7 @@ pub(super) fn check_if_installed(session: &mut Session<'_>, file: &File) -> Resu
         return check(session, file);
     }
     session.report().notes.push(format!(
-        "{} wasn't checked, because that needs kube-apiserver, etcd and kubectl. `backlings \
+        "{} wasn't validated, because that needs kube-apiserver, etcd and kubectl. `backlings \
          doctor` shows how to install them.",
         file.name
     ));
@@ -142,7 +142,7 @@ fn submit<'p>(
         {
             step.passed = true;
             session.report().notes.push(format!(
-                "Not checked, because this server has no custom resource definitions: {}.",
+                "Not validated, because this server has no custom resource definitions: {}.",
                 kinds.join(", ")
             ));
         }

@@ -266,7 +266,7 @@ fn lock_file(path: &Path) -> Result<fs::File, Stop> {
     let locked = file.try_lock();
     if let Err(TryLockError::WouldBlock) = locked {
         return Err(Stop::Environment(EnvironmentError::new(
-            "another backlings process is checking this exercise with the real tool",
+            "another backlings process is running the real tool on this exercise",
             "wait for it to finish, then try again",
         )));
     }

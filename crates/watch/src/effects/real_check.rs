@@ -15,7 +15,7 @@ impl EffectRunner {
     pub(super) fn start_real_check(&mut self, item: usize) -> anyhow::Result<Event> {
         self.real_check = None;
         let Some(check) = self.exercise(item).real.clone() else {
-            let why = "This exercise can't be checked with a real tool.";
+            let why = "This exercise has no real tool.";
             return Ok(Event::Notice(Notice::info(why)));
         };
 
@@ -37,7 +37,8 @@ impl EffectRunner {
         };
 
         let task = BackgroundTask::spawn("real", work);
-        self.real_check = Some(task.map_err(|error| anyhow!("Couldn't start the check: {error}"))?);
+        self.real_check =
+            Some(task.map_err(|error| anyhow!("Couldn't start the real tool: {error}"))?);
         Ok(Event::RealCheck(item, None))
     }
 }

@@ -13,12 +13,12 @@ impl Session {
             Some(Overlay::Pager(pager)) if pager.source == Source::RealCheck(None)
         );
         if report.is_none() || waiting || self.overlay.is_none() {
-            let title = format!("Real tool check of {name}");
+            let title = format!("The real tool's report on {name}");
             self.open_pager(Source::RealCheck(report), title);
         } else {
             // Don't replace a list, a question or another text that the learner has opened since.
             self.notice = Some(Notice::info(format!(
-                "The real tool finished checking {name}. Press e to run it again."
+                "The real tool has finished with {name}. Press e to run it again."
             )));
         }
     }

@@ -149,7 +149,7 @@ impl Session {
             self.passed = Some(pass);
             effects.push(Effect::Advise(item, judged));
         } else {
-            let notice = Notice::good(format!("{stage} is done. All of its checks have passed."));
+            let notice = Notice::good(format!("{stage} is done. Its check has passed."));
             self.deferred_notice = Some(notice.followed_by(self.deferred_notice.as_ref()));
         }
         effects

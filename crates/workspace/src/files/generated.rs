@@ -171,9 +171,6 @@ mod tests {
             notes[0].starts_with("Your copy of edited.md was"),
             "{notes:?}"
         );
-        assert!(
-            notes[1].contains("previous version of unknown.md"),
-            "{notes:?}"
-        );
+        assert!(notes[1].contains("a copy of unknown.md"), "{notes:?}");
     }
 }

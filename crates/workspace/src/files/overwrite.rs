@@ -113,7 +113,7 @@ impl Saved {
             if !unknown.is_empty() {
                 let names = first_few(&unknown);
                 notes.push(format!(
-                    "As a precaution, the previous version of {names} was saved in {path}"
+                    "As a precaution, a copy of {names} was saved in {path}"
                 ));
             }
         }

@@ -59,7 +59,7 @@ fn local_docker(client: Client) -> Result<Client, Stop> {
     // Even a TCP port on loopback is often a tunnel to another machine.
     if !host.starts_with("unix://") {
         return Err(Stop::Environment(EnvironmentError::new(
-            format!("Docker is set to use {host}, but this check only uses a local engine"),
+            format!("Docker is set to use {host}, but backlings only uses a local engine"),
             "unset DOCKER_HOST and DOCKER_CONTEXT, and select a local context with `docker context \
              use`",
         )));
@@ -102,7 +102,7 @@ fn local_podman(client: Client) -> Result<Client, Stop> {
             Ok(client.env("CONTAINER_CONNECTION", &default.name))
         }
         _ => Err(Stop::Environment(EnvironmentError::new(
-            "Podman is set to use a remote service, but this check only uses a local engine",
+            "Podman is set to use a remote service, but backlings only uses a local engine",
             "remove `remote = true` from containers.conf or, on macOS, select your Podman machine \
              with `podman system connection default`",
         ))),
