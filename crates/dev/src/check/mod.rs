@@ -29,7 +29,6 @@ pub use report::{Checked, Report};
 pub use select::{default_seed, languages, select};
 pub use verify::shadowing::enabled_by_default as checks_shadowing_by_default;
 
-use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -173,12 +172,11 @@ impl Checker<'_> {
         let items = scheduled_items(checks, options);
 
         // Times mean nothing under an artificial load, so they aren't checked then.
-        let calibrated_slowdown = LazyCell::new(|| calibration::slowdown(self.judge, self.state));
         let slowdown = &|| {
             if options.load {
                 None
             } else {
-                Some(*calibrated_slowdown)
+                Some(calibration::slowdown(self.judge, self.state))
             }
         };
 

@@ -12,7 +12,8 @@ use backlings_judge::{Judge, Sources};
 /// The workload's CPU time on the reference machine (one server vCPU, 2026), which the time limits
 /// are based on.
 const REFERENCE: Duration = Duration::from_millis(110);
-/// The number of runs. The fastest one is used because it had the least interference.
+/// The number of runs. The slowest one is used, because on a busy machine, this short workload can
+/// find a quiet moment that a solution's longer tests can't.
 const RUNS: u32 = 3;
 
 const FILES: [(&str, &str); 4] = [
@@ -47,7 +48,7 @@ fn numbers_are_sorted_into_lists() {
 ];
 
 /// Returns how much slower this machine is than the reference machine. For example, 2.0 means half
-/// the speed.
+/// the speed. That changes with the machine's load, so don't keep the result.
 pub(crate) fn slowdown(judge: &Judge, state: &Path) -> f64 {
     // If calibration fails, assume the reference speed.
     measure(judge, state).map_or(1.0, |took| took.as_secs_f64() / REFERENCE.as_secs_f64())
@@ -70,6 +71,6 @@ fn measure(judge: &Judge, state: &Path) -> Option<Duration> {
     let passes = verdicts.iter().filter(|verdict| verdict.passed());
     passes
         .map(|verdict| verdict.cpu)
-        .min()
+        .max()
         .filter(|time| !time.is_zero())
 }
