@@ -82,7 +82,10 @@ impl Page<'_> {
             "hidden during the mock interview".into()
         } else {
             match context.course.section_of(exercise) {
-                Some(section) => format!("{} (run `backlings read {}`)", section.title, section.id),
+                // The exercise's name opens the chapter at the current part's section.
+                Some(section) => {
+                    format!("{} (run `backlings read {}`)", section.title, exercise.name)
+                }
                 None => "none".into(),
             }
         };

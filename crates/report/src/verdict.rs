@@ -47,10 +47,8 @@ pub fn lines(
         lines.splice(..=continuation_lines, [headline]);
 
         let is_in_mock_interview = interviews::unsolved_problems(context).contains(name);
-        if let Some(section) = course.section_of(exercise)
-            && !is_in_mock_interview
-        {
-            let read = format!("  Read the chapter with `backlings read {}`.", section.id);
+        if course.section_of(exercise).is_some() && !is_in_mock_interview {
+            let read = format!("  Read the chapter with `backlings read {name}`.");
             lines.insert(1, invocation::message(&read).into_owned());
         }
     }
