@@ -71,6 +71,33 @@ fn expect_republished(
     }
 }
 
+/// Loses the `tip.requested` for the `pm_declined` tip that `send_tip` sends, and returns its ID.
+#[track_caller]
+fn lose_request(outside: &Outside, worker: &Service, send_tip: impl FnOnce() -> String) -> String {
+    let stall = outside.broker.stall_at(|it| {
+        is_step(it, Step::Publish, REQUESTED) && it.message.json()["paymentMethod"] == "pm_declined"
+    });
+    let id = send_tip();
+    if stall.wait(PATIENCE).is_some() {
+        thread::sleep(QUIET);
+        outside.fault(worker, "loses a message, and closes its connection");
+    }
+    stall.cut();
+
+    // Reconnecting belongs to a later part.
+    if !wait_for_step(outside, Step::Publish, REQUESTED, &id, OPTIONAL) {
+        outside.fault(worker, "restarts the worker");
+        worker.restart();
+    }
+    id
+}
+
+/// Configures a worker that runs without an API.
+fn lone_worker(outside: &Outside, database: &Database) -> Launch {
+    let launch = conduit_system::worker(database, &outside.notifier);
+    with_broker(launch, &outside.broker)
+}
+
 fn rename_article(site: &Site, title: &str) -> String {
     let request = site.api.put(&format!("/api/articles/{}", site.slug));
     let request = request.by(&site.alice);
@@ -79,13 +106,24 @@ fn rename_article(site: &Site, title: &str) -> String {
 }
 
 #[test]
-fn a_tip_is_validated_and_visible_only_to_its_reader() {
+fn a_valid_tip_is_accepted() {
+    let site = Site::start();
+    let request = new_tip(&site.api, &site.bob, &site.slug, "7f3a", 500, "pm_ok");
+    let response = request.about("with a valid tip").send().expect_status(202);
+    response.expect_json("/tip/amount", 500).string("/tip/id");
+
+    let anonymous = site
+        .api
+        .post(&format!("/api/articles/{}/tips", site.slug))
+        .header("Idempotency-Key", "7f3a")
+        .json(json!({"tip": {"amount": 500, "paymentMethod": "pm_ok"}}));
+    anonymous.about("without a token").send().expect_status(401);
+}
+
+#[test]
+fn a_tip_is_visible_only_to_its_reader() {
     let site = Site::start();
     let (api, alice, bob, slug) = (&site.api, &site.alice, &site.bob, &site.slug);
-    let valid = json!({"amount": 500, "paymentMethod": "pm_ok"});
-    let post = |body: Value| api.post(&format!("/api/articles/{slug}/tips")).json(body);
-    let keyed = |body| post(body).header("Idempotency-Key", "7f3a");
-
     let id = site.tip("pm_ok");
     let tip = get_tip(api, bob, &id).send().expect_status(200);
     tip.expect_json("/tip/id", &*id)
@@ -97,12 +135,29 @@ fn a_tip_is_validated_and_visible_only_to_its_reader() {
     for id in ["missing", "99999999999999999999", "a%00"] {
         get_tip(api, bob, id).send().expect_error(404, "tip");
     }
-    for request in [
-        api.get(&format!("/api/tips/{id}")),
-        keyed(json!({"tip": valid})),
-    ] {
-        request.about("without a token").send().expect_status(401);
+    let anonymous = api.get(&format!("/api/tips/{id}"));
+    anonymous.about("without a token").send().expect_status(401);
+
+    let renamed = rename_article(&site, "Hello again");
+    let tip = get_tip(api, bob, &id).about("after a rename").send();
+    tip.expect_status(200)
+        .expect_json("/tip/article", &*renamed);
+    site.delete_article(&renamed);
+    for title in ["Hello", "Hello again"] {
+        create_article(api, alice, title, &[]);
     }
+    let tip = get_tip(api, bob, &id).about("after a deletion").send();
+    tip.expect_status(200)
+        .expect_json("/tip/article", Value::Null);
+}
+
+#[test]
+fn an_invalid_tip_is_rejected() {
+    let site = Site::start();
+    let (api, alice, bob, slug) = (&site.api, &site.alice, &site.bob, &site.slug);
+    let valid = json!({"amount": 500, "paymentMethod": "pm_ok"});
+    let post = |body: Value| api.post(&format!("/api/articles/{slug}/tips")).json(body);
+    let keyed = |body| post(body).header("Idempotency-Key", "7f3a");
 
     let missing = new_tip(api, bob, "missing", "7f3a", 500, "pm_ok");
     missing.send().expect_error(404, "article");
@@ -136,18 +191,6 @@ fn a_tip_is_validated_and_visible_only_to_its_reader() {
     largest
         .expect_status(202)
         .expect_json("/tip/amount", 99_999_999);
-
-    let renamed = rename_article(&site, "Hello again");
-    let tip = get_tip(api, bob, &id).about("after a rename").send();
-    tip.expect_status(200)
-        .expect_json("/tip/article", &*renamed);
-    site.delete_article(&renamed);
-    for title in ["Hello", "Hello again"] {
-        create_article(api, alice, title, &[]);
-    }
-    let tip = get_tip(api, bob, &id).about("after a deletion").send();
-    tip.expect_status(200)
-        .expect_json("/tip/article", Value::Null);
 }
 
 #[test]
@@ -159,13 +202,10 @@ fn a_retry_returns_the_original_tip() {
             .about(about)
             .send()
     };
-    let request = new_tip(api, bob, slug, "7f3a", 500, "pm_ok").about("with concurrent retries");
-    let responses = race(block_writes(&site.database, ""), vec![request; 6]);
-    let id = responses[0].expect_status(202).capture("/tip/id", "TIP");
-    for response in &responses {
-        let is_same = response.expect_status(202).string("/tip/id") == id;
-        response.expect(is_same, "expected every response to have the same tip");
-    }
+    let first = send("with a valid tip").expect_status(202);
+    let id = first.capture("/tip/id", "TIP");
+    let retry = send("retried").expect_status(202);
+    retry.expect_json("/tip/id", &*id);
 
     let other = create_article(api, alice, "Other", &[]);
     for (slug, amount, method, about) in [
@@ -175,16 +215,6 @@ fn a_retry_returns_the_original_tip() {
     ] {
         let request = new_tip(api, bob, slug, "7f3a", amount, method).about(about);
         request.send().expect_error(422, "idempotency_key");
-    }
-    let rivals = [slug, &other].map(|slug| new_tip(api, bob, slug, "raced", 500, "pm_ok"));
-    let statuses = Vec::from_iter(
-        race(block_writes(&site.database, ""), rivals.into())
-            .iter()
-            .map(Response::status),
-    );
-    if !matches!(statuses[..], [202, 422] | [422, 202]) {
-        println!("The statuses were {statuses:?}.");
-        api.fail("with one key for two articles at once: expected 202 and 422");
     }
 
     for key in ["7f3a", "article-key"] {
@@ -227,6 +257,90 @@ fn a_retry_returns_the_original_tip() {
 }
 
 #[test]
+fn concurrent_retries_create_one_tip() {
+    let site = Site::start();
+    let (api, alice, bob, slug) = (&site.api, &site.alice, &site.bob, &site.slug);
+    let request = new_tip(api, bob, slug, "7f3a", 500, "pm_ok").about("with concurrent retries");
+    let responses = race(block_writes(&site.database, ""), vec![request; 6]);
+    let id = responses[0].expect_status(202).capture("/tip/id", "TIP");
+    for response in &responses {
+        let is_same = response.expect_status(202).string("/tip/id") == id;
+        response.expect(is_same, "expected every response to have the same tip");
+    }
+
+    let other = create_article(api, alice, "Other", &[]);
+    let rivals = [slug, &other].map(|slug| new_tip(api, bob, slug, "raced", 500, "pm_ok"));
+    let statuses = Vec::from_iter(
+        race(block_writes(&site.database, ""), rivals.into())
+            .iter()
+            .map(Response::status),
+    );
+    if !matches!(statuses[..], [202, 422] | [422, 202]) {
+        println!("The statuses were {statuses:?}.");
+        api.fail("with one key for two articles at once: expected 202 and 422");
+    }
+}
+
+#[test]
+fn the_worker_declares_the_payments_queue() {
+    let (outside, database) = (Outside::start(), Database::create());
+    let worker = lone_worker(&outside, &database).start();
+    let body = tip_requested("tip-1", "pm_ok").to_string();
+    outside.publish(&worker, REQUESTED, &body);
+    let about = "after the test published an event to P.events";
+    outside.expect_event(&worker, (PAYMENTS_QUEUE, REQUESTED), "tip-1", about);
+}
+
+#[test]
+fn a_tip_is_published_as_an_event() {
+    let outside = Outside::start();
+    let site = outside.start_site();
+    let id = site.tip("pm_ok");
+    let worker = outside.worker(&site).start();
+    let about = "with a tip that was sent while the worker was down";
+    outside.expect_event(&worker, (PAYMENTS_QUEUE, REQUESTED), &id, about);
+}
+
+#[test]
+fn the_first_result_settles_a_tip() {
+    let outside = Outside::start();
+    let site = outside.start_site();
+    let [paid, declined] = ["pm_ok", "pm_declined"].map(|method| site.tip(method));
+    let worker = outside.worker(&site).start();
+    outside.send(&worker, FAILED, json!({"id": "no-such-tip"}));
+    outside.send(&worker, SUCCEEDED, json!({"id": "no-such-tip"}));
+    for (id, result, opposite, status) in [
+        (&paid, SUCCEEDED, FAILED, "succeeded"),
+        (&declined, FAILED, SUCCEEDED, "failed"),
+    ] {
+        outside.send(&worker, result, json!({"id": id, "addedLater": true}));
+        outside.expect_tip(&site, &worker, id, status, &format!("after {result}"));
+        outside.send(&worker, result, json!({"id": id}));
+        outside.send(&worker, opposite, json!({"id": id}));
+        outside.expect_tip(&site, &worker, id, status, "after further results");
+    }
+    outside.expect_dead_letters(&worker, &[]);
+    let retry = new_tip(&site.api, &site.bob, &site.slug, "key-0", 500, "pm_ok");
+    let response = retry.about("retried after the tip has succeeded").send();
+    response
+        .expect_status(202)
+        .expect_json("/tip/status", "succeeded");
+}
+
+#[test]
+fn the_worker_dead_letters_poison_messages() {
+    let (outside, database) = (Outside::start(), Database::create());
+    let worker = lone_worker(&outside, &database).start();
+    let poison = poison_bodies(&json!({"id": "tip-1"}));
+    for (body, key) in poison.iter().zip([SUCCEEDED, FAILED].iter().cycle()) {
+        outside.send(&worker, key, body);
+    }
+    outside.send(&worker, FAILED, json!({"id": "no-such-tip"}));
+    outside.send(&worker, SUCCEEDED, json!({"id": "no-such-tip"}));
+    outside.expect_dead_letters(&worker, &poison);
+}
+
+#[test]
 fn the_worker_keeps_its_side_of_the_contract() {
     let outside = Outside::start();
     let site = outside.start_site();
@@ -248,8 +362,9 @@ fn the_worker_keeps_its_side_of_the_contract() {
             .send()
             .expect_status(200);
     }
-    let declined = site.tip("pm_declined");
-    let second = request_for(&declined);
+    let declined = lose_request(&outside, &worker, || site.tip("pm_declined"));
+    let about = "after the broker lost a message without confirming it";
+    let second = outside.expect_event(&worker, (PAYMENTS_QUEUE, REQUESTED), &declined, about);
     let is_stable = |field| first[field].is_string() && first[field] == second[field];
     if !is_stable("payer") || !is_stable("payee") || first["payer"] == first["payee"] {
         println!("The messages were\n{first}\n{second}");
@@ -263,29 +378,17 @@ fn the_worker_keeps_its_side_of_the_contract() {
         println!("The messages were\n{first}\n{third}");
         worker.fail("expected payer to identify the reader, and payee the author");
     }
+}
 
-    let poison = poison_bodies(&json!({"id": "tip-1"}));
-    for (body, key) in poison.iter().zip([SUCCEEDED, FAILED].iter().cycle()) {
-        outside.send(&worker, key, body);
+#[test]
+fn a_requested_tip_is_charged_once() {
+    let (outside, database) = (Outside::start(), Database::create());
+    let payments = outside.payments(&database).start();
+    for _ in 0..2 {
+        outside.send(&payments, REQUESTED, tip_requested("tip-1", "pm_ok"));
     }
-    outside.send(&worker, FAILED, json!({"id": "no-such-tip"}));
-    outside.send(&worker, SUCCEEDED, json!({"id": "no-such-tip"}));
-    for (id, result, opposite, status) in [
-        (&paid, SUCCEEDED, FAILED, "succeeded"),
-        (&declined, FAILED, SUCCEEDED, "failed"),
-    ] {
-        outside.send(&worker, result, json!({"id": id, "addedLater": true}));
-        outside.expect_tip(&site, &worker, id, status, &format!("after {result}"));
-        outside.send(&worker, result, json!({"id": id}));
-        outside.send(&worker, opposite, json!({"id": id}));
-        outside.expect_tip(&site, &worker, id, status, "after further results");
-    }
-    outside.expect_dead_letters(&worker, &poison);
-    let retry = new_tip(&site.api, &site.bob, &site.slug, "key-0", 500, "pm_ok");
-    let response = retry.about("retried after the tip has succeeded").send();
-    response
-        .expect_status(202)
-        .expect_json("/tip/status", "succeeded");
+    outside.expect_payment(&payments, "tip-1", "succeeded", "after tip.requested");
+    outside.expect_booked(&payments, "tip-1", Kind::Charge, 1, "after a duplicate");
 }
 
 #[test]
@@ -747,10 +850,7 @@ fn both_services_recover_from_an_outage_and_broken_connections() {
 #[test]
 fn invalid_settings_are_configuration_errors() {
     let (outside, database) = (Outside::start(), Database::create());
-    let worker = with_broker(
-        conduit_system::worker(&database, &outside.notifier),
-        &outside.broker,
-    );
+    let worker = lone_worker(&outside, &database);
     for launch in [worker, outside.payments(&database)] {
         for (name, value) in [("AMQP_URL", "127.0.0.1:5672"), ("AMQP_RETRY_MS", "0")] {
             let launch = launch.clone().env(name, value);
