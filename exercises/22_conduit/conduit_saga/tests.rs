@@ -113,6 +113,22 @@ fn expect_balance(process: &Service, read: impl Fn() -> Value, expected: i64, ab
     }
 }
 
+/// Creates an article by Bob that both users have favorited. Alice has two comments on it, and Bob
+/// has one.
+#[track_caller]
+fn create_shared_article(site: &Site) -> String {
+    let (api, alice, bob) = (&site.api, &site.alice, &site.bob);
+    let shared = create_article(api, bob, "Shared", &[]);
+    for user in [alice, alice, bob] {
+        create_comment(api, user, &shared, "Agreed");
+        api.post(&format!("/api/articles/{shared}/favorite"))
+            .by(user)
+            .send()
+            .expect_status(200);
+    }
+    shared
+}
+
 #[test]
 fn deleting_an_account_removes_everything_but_its_tips() {
     let site = Site::start();
@@ -134,24 +150,9 @@ fn deleting_an_account_removes_everything_but_its_tips() {
         api.post(&path).by(user).send().expect_status(200);
     }
     let (received, sent) = (site.tip("pm_ok"), site.tip_as(alice, &liked, "pm_ok"));
-    let article = |slug: &str| api.get(&format!("/api/articles/{slug}"));
-    // These don't fit on one page of a list.
-    let own = Vec::from_iter(
-        (1..=21).map(|number| create_article(api, alice, &format!("Part {number}"), &[])),
-    );
-    let shared = create_article(api, bob, "Shared", &[]);
-    for user in [alice, alice, bob] {
-        create_comment(api, user, &shared, "Agreed");
-        api.post(&format!("/api/articles/{shared}/favorite"))
-            .by(user)
-            .send()
-            .expect_status(200);
-    }
-    // Two reads put an article in the cache.
-    for slug in own.iter().chain([&site.slug, &liked, &discussed, &shared]) {
-        article(slug).send().expect_status(200);
-        article(slug).send().expect_status(200);
-    }
+    let shared = create_shared_article(&site);
+    // Bob's reads bypass the cache.
+    let article = |slug: &str| api.get(&format!("/api/articles/{slug}")).by(bob);
 
     let anonymous = api.delete("/api/user").about("without a token");
     anonymous.send().expect_status(401);
@@ -161,9 +162,7 @@ fn deleting_an_account_removes_everything_but_its_tips() {
     read(current_user(api, alice), 401);
     read(login(api, &alice.email, &alice.password), 401);
     read(api.get("/api/profiles/alice"), 404);
-    for slug in own.iter().chain([&site.slug]) {
-        read(article(slug), 404);
-    }
+    read(article(&site.slug), 404);
     read(article(&shared), 200)
         .expect_json("/article/favoritesCount", 1)
         .expect_json("/article/commentsCount", 1);
@@ -185,6 +184,40 @@ fn deleting_an_account_removes_everything_but_its_tips() {
     read(current_user(api, alice), 401);
     read(get_tip(api, &successor, &sent), 404);
     read(api.get("/api/profiles/alice").by(bob), 200).expect_json("/profile/following", false);
+}
+
+#[test]
+fn deleting_an_account_invalidates_cached_articles() {
+    let site = Site::start();
+    let (api, alice, bob) = (&site.api, &site.alice, &site.bob);
+    let [liked, discussed] =
+        ["Liked", "Discussed"].map(|title| create_article(api, bob, title, &[]));
+    let favorite = api.post(&format!("/api/articles/{liked}/favorite"));
+    favorite.by(alice).send().expect_status(200);
+    create_comment(api, alice, &discussed, "Nice post");
+    // These don't fit on one page of a list.
+    let own = Vec::from_iter(
+        (1..=21).map(|number| create_article(api, alice, &format!("Part {number}"), &[])),
+    );
+    let shared = create_shared_article(&site);
+    let article = |slug: &str| api.get(&format!("/api/articles/{slug}"));
+    // Two reads put an article in the cache.
+    for slug in own.iter().chain([&site.slug, &liked, &discussed, &shared]) {
+        article(slug).send().expect_status(200);
+        article(slug).send().expect_status(200);
+    }
+
+    delete_user(api, alice);
+    let about = "for a cached article, after Alice has deleted her account";
+    let read = |slug: &str, status| article(slug).about(about).send().expect_status(status);
+    for slug in own.iter().chain([&site.slug]) {
+        read(slug, 404);
+    }
+    read(&shared, 200)
+        .expect_json("/article/favoritesCount", 1)
+        .expect_json("/article/commentsCount", 1);
+    read(&liked, 200).expect_json("/article/favoritesCount", 0);
+    read(&discussed, 200).expect_json("/article/commentsCount", 0);
 }
 
 #[test]
@@ -515,6 +548,34 @@ fn a_decision_and_its_event_are_stored_atomically() {
 }
 
 #[test]
+fn only_a_succeeded_payment_is_refunded() {
+    let (outside, database) = (Outside::start(), Database::create());
+    let payments = outside.payments(&database).start();
+    for (id, method) in [("slow", "pm_processing"), ("declined", "pm_declined")] {
+        outside.send(&payments, REQUESTED, tip_requested(id, method));
+    }
+    pay(&outside, &payments, "tip-1");
+    outside.expect_payment(&payments, "slow", "pending", "after tip.requested");
+    outside.expect_payment(&payments, "declined", "failed", "after tip.requested");
+    let mut poison = poison_bodies(&json!({"id": "tip-1"}));
+    poison.extend(["missing", "slow", "declined"].map(|id| json!({"id": id}).to_string()));
+    for body in &poison {
+        outside.send(&payments, REFUND, body);
+    }
+
+    let request = json!({"id": "tip-1"});
+    outside.publish(&payments, REFUND, &request.to_string());
+    outside.send(&payments, REFUND, &request);
+    expect_refund_call(&outside, &payments, "tip-1");
+    expect_refunded(&outside, &payments, "tip-1", "after refund.requested");
+
+    outside.send(&payments, REFUND, &request);
+    let about = "after refund.requested for a refunded payment";
+    expect_refunded(&outside, &payments, "tip-1", about);
+    outside.expect_dead_letters(&payments, &poison);
+}
+
+#[test]
 fn a_payment_is_refunded_once_whatever_the_provider_does() {
     let (outside, database) = (Outside::start(), Database::create());
     let instance = |name| outside.payments(&database).name(name);
@@ -550,9 +611,6 @@ fn a_payment_is_refunded_once_whatever_the_provider_does() {
         },
     );
     let ids = Vec::from_iter(cases.iter().map(|it| it.0.as_str()));
-    for (id, method) in [("slow", "pm_processing"), ("declined", "pm_declined")] {
-        outside.send(&payments, REQUESTED, tip_requested(id, method));
-    }
     for id in &ids {
         outside.publish(
             &payments,
@@ -562,13 +620,6 @@ fn a_payment_is_refunded_once_whatever_the_provider_does() {
     }
     for id in &ids {
         outside.expect_payment(&payments, id, "succeeded", "after tip.requested");
-    }
-    outside.expect_payment(&payments, "slow", "pending", "after tip.requested");
-    outside.expect_payment(&payments, "declined", "failed", "after tip.requested");
-    let mut poison = poison_bodies(&json!({"id": "tip-1"}));
-    poison.extend(["missing", "slow", "declined"].map(|id| json!({"id": id}).to_string()));
-    for body in &poison {
-        outside.send(&payments, REFUND, body);
     }
 
     for id in &ids {
@@ -593,7 +644,7 @@ fn a_payment_is_refunded_once_whatever_the_provider_does() {
         outside.expect_booked(&payments, id, Kind::Refund, 1, about);
     }
     expect_reversed(&outside, &payments, &ids, "after a refund");
-    outside.expect_dead_letters(&payments, &poison);
+    outside.expect_dead_letters(&payments, &[]);
 }
 
 #[test]
