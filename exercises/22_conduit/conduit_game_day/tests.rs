@@ -72,23 +72,6 @@ fn expect_acknowledged(response: &Response) {
 fn the_example_repairs_one_payment_and_reports_another() {
     let shop = Shop::start(payments);
     let Shop { service, .. } = &shop;
-    for request in [
-        service.post("/reconciliations"),
-        service
-            .post("/reconciliations")
-            .header("Authorization", "Bearer wrong"),
-    ] {
-        request
-            .about("without the service token")
-            .send()
-            .expect_error(401, "token");
-    }
-    expect_report(
-        &reconciliation(service).about("without payments").send(),
-        &[],
-        &[],
-    );
-
     shop.record("tip-1", 700, "pm_chargeback");
     shop.record("tip-2", 1000, "pm_double_charge");
     shop.expect_balance("alice", 1615, "before the reconciliation");
@@ -141,14 +124,47 @@ fn a_chargeback_webhook_reverses_the_original_entries() {
         }
     }
     shop.wait_for("tip-1", "succeeded");
+    let second = shop.insert(Kind::Chargeback, "tip-1", 1000).webhook();
+    expect_acknowledged(&second.request(service).send());
+    shop.expect_chargebacks(&["tip-1"], "after three webhooks");
+}
+
+#[test]
+fn a_reconciliation_repairs_only_a_missed_chargeback() {
+    let shop = Shop::start(payments);
+    let Shop {
+        service, provider, ..
+    } = &shop;
+    for request in [
+        service.post("/reconciliations"),
+        service
+            .post("/reconciliations")
+            .header("Authorization", "Bearer wrong"),
+    ] {
+        request
+            .about("without the service token")
+            .send()
+            .expect_error(401, "token");
+    }
     expect_report(
-        &reconciliation(service).about("after the webhook").send(),
+        &reconciliation(service).about("without payments").send(),
         &[],
         &[],
     );
-    let second = shop.insert(Kind::Chargeback, "tip-1", 1000).webhook();
-    expect_acknowledged(&second.request(service).send());
-    shop.expect_chargebacks(&["tip-1"], "after three webhooks and a reconciliation");
+
+    shop.pay(&["reported", "missed", "fine"]);
+    shop.expect_balance("alice", 3 * 950, "after three payments");
+    let webhook = shop.insert(Kind::Chargeback, "reported", 1000).webhook();
+    expect_acknowledged(&webhook.request(service).send());
+    shop.expect_balance("alice", 2 * 950, "after a chargeback");
+    shop.insert_as(Status::Failed, Kind::Chargeback, "fine", 1000);
+    shop.insert(Kind::Chargeback, "missed", 1000);
+
+    provider.set_page_size(2);
+    let request = reconciliation(service).about("when the list has three pages");
+    expect_report(&request.send(), &["missed"], &[]);
+    expect_report(&reconciliation(service).about("again").send(), &[], &[]);
+    shop.expect_chargebacks(&["missed", "reported"], "after two reconciliations");
 }
 
 #[test]
