@@ -7,6 +7,7 @@ use backlings_judge::markers::PARTIAL_SOLUTION;
 
 const LONGEST_STEP_MINUTES: u32 = 120;
 const LONGEST_REQUIRED_STEP_MINUTES: u32 = 90;
+const LONGEST_STAGE_STEP_MINUTES: u32 = 60;
 /// A longer exercise needs partial solutions that prove its parts.
 const LONGEST_UNPROVEN_MINUTES: u32 = 240;
 
@@ -19,28 +20,28 @@ fn no_step_is_longer_than_two_hours() {
 }
 
 #[test]
-fn no_step_of_junior_or_mid_is_longer_than_90_minutes() {
+fn no_required_step_is_longer_than_90_minutes() {
     let course = Course::official().unwrap();
-    let roadmaps = ["junior", "mid"].map(|name| course.roadmap(name).unwrap());
-    let blocks = roadmaps.iter().flat_map(|roadmap| roadmap.blocks());
-    let steps = blocks.flat_map(|block| &block.steps);
-    let exercises = steps.filter_map(|step| course.exercise(step.exercise()?));
+    let exercises = course.exercises().iter();
+    let required = exercises.filter(|it| is_listed(&course, it));
 
-    let versions = exercises.flat_map(Exercise::versions);
+    let versions = required.flat_map(Exercise::versions);
     let too_long = versions.filter(|version| longest_step(version) > LONGEST_REQUIRED_STEP_MINUTES);
     assert_eq!(Vec::from_iter(too_long.map(Exercise::dir)), [""; 0]);
 }
 
 #[test]
-fn only_a_stage_without_part_commits_has_required_steps_of_more_than_90_minutes() {
+fn every_step_of_a_required_stage_takes_at_most_an_hour_and_has_its_own_commit() {
     let course = Course::official().unwrap();
-    let is_exempt = |it: &Exercise| it.is_stage() && !has_part_commits(&course, it);
     let exercises = course.exercises().iter();
-    let required = exercises.filter(|it| is_listed(&course, it) && !is_exempt(it));
-
-    let versions = required.flat_map(Exercise::versions);
-    let too_long = versions.filter(|version| longest_step(version) > LONGEST_REQUIRED_STEP_MINUTES);
-    assert_eq!(Vec::from_iter(too_long.map(Exercise::dir)), [""; 0]);
+    for stage in exercises.filter(|it| it.is_stage() && !it.is_optional_stage()) {
+        let name = &stage.name;
+        assert!(longest_step(stage) <= LONGEST_STAGE_STEP_MINUTES, "{name}");
+        assert!(
+            stage.parts.is_empty() || has_part_commits(&course, stage),
+            "{name}"
+        );
+    }
 }
 
 fn longest_step(exercise: &Exercise) -> u32 {
