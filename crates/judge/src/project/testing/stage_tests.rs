@@ -66,6 +66,10 @@ pub(crate) fn test_stage(
 }
 
 /// Runs a binary that [`tests_for`] has returned.
+#[cfg_attr(
+    not(unix),
+    expect(unused_variables, reason = "stack dumps need signals")
+)]
 pub(crate) fn run(
     request: &StageRequest<'_>,
     service: &Service,
