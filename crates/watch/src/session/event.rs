@@ -276,6 +276,7 @@ pub enum Event {
     /// Time passed.
     Tick,
     /// A signal arrived.
+    #[cfg_attr(not(unix), allow(dead_code, reason = "only Unix has signals"))]
     Signal(Signal),
 }
 
