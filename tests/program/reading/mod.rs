@@ -4,5 +4,6 @@ mod afterword;
 mod book;
 #[cfg(unix)]
 mod chapter_section;
+#[cfg(unix)]
 mod quiz;
 mod read;
