@@ -128,7 +128,7 @@ impl fmt::Display for Change {
                 let stub = paths::shown(format!("{STATE}/laid/{}", target.path));
                 write!(
                     f,
-                    "merge     {path} (your code is unchanged, but the new stub's code differs; \
+                    "merge     {path} (keeps your code, although the new stub's code differs; \
                      see {stub})"
                 )
             }

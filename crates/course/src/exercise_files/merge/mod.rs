@@ -320,23 +320,39 @@ impl StubSyntax {
     }
 
     /// Splits a stub into lines of code and comment blocks, each with a key that rewording does not
-    /// change. A block's key is its indentation and marker, so a plain comment is never paired with
-    /// a doc comment.
+    /// change. A block's key is its marker and its subject, so a plain comment is never paired with a
+    /// doc comment, and an item never gets the comment of another.
     fn outline(self, text: &str) -> Vec<(String, String)> {
-        let key = |line: &str| {
-            if self.is_comment(line) {
-                let indent = line.len() - line.trim_start().len();
-                let marker = line.split_whitespace().next().unwrap_or_default();
-                format!("{indent}{marker}\n")
+        let lines = lines(text);
+        let is_same_block =
+            |one: &&str, two: &&str| self.is_comment(one) && marker(one) == marker(two);
+        let blocks = Vec::from_iter(lines.chunk_by(is_same_block));
+
+        let mut outline = Vec::new();
+        for (index, block) in blocks.iter().enumerate() {
+            let key = if self.is_comment(block[0]) {
+                let line_below = blocks.get(index + 1).map_or("", |next| next[0]);
+                format!("{} {}\n", marker(block[0]), self.subject(line_below))
             } else {
-                self.code(line) + "\n"
-            }
-        };
-        lines(text)
-            .chunk_by(|one, two| self.is_comment(one) && key(one) == key(two))
-            .map(|block| (key(block[0]), block.concat()))
-            .collect()
+                self.code(block[0]) + "\n"
+            };
+            outline.push((key, block.concat()));
+        }
+        outline
     }
+
+    /// Returns a line's code up to its first punctuation, which for an item includes its name.
+    fn subject(self, line: &str) -> String {
+        let is_in_name = |character: &char| character.is_alphanumeric() || *character == '_';
+        self.code(line).chars().take_while(is_in_name).collect()
+    }
+}
+
+/// Returns the indentation and the first word of a line, such as `4///`.
+fn marker(line: &str) -> String {
+    let indent = line.len() - line.trim_start().len();
+    let word = line.split_whitespace().next().unwrap_or_default();
+    format!("{indent}{word}")
 }
 
 /// Returns whether a line must stay at the top of its file: a shebang or a Dockerfile parser

@@ -107,3 +107,32 @@ fn the_learners_notes_are_kept() {
     );
     assert!(!merged.contains("stands"), "{merged}");
 }
+
+#[test]
+fn an_item_that_the_new_stub_lacks_keeps_its_comment() {
+    let with_trait = "\
+/// An amount of money.
+pub trait Amount {}
+
+/// Finds a pair.
+pub fn two_sum<A: Amount>(amounts: &[A]) {
+    todo!()
+}
+";
+    let without_trait = "\
+/// Returns the indices of a pair.
+pub fn two_sum(amounts: &[i64]) {
+    todo!()
+}
+";
+    let old = format!("//! # Two Sum\n\n{with_trait}");
+    let new = format!("//! # Two Sum\n\n{without_trait}");
+    let learner = old.replace("todo!()", "search(amounts)");
+
+    let merged = merge_exercise("a.rs", old.as_bytes(), learner.as_bytes(), new.as_bytes());
+
+    assert_eq!(
+        String::from_utf8(merged.unwrap().bytes).unwrap(),
+        learner.replace("Finds a pair", "Returns the indices of a pair")
+    );
+}
