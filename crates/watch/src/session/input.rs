@@ -179,9 +179,7 @@ impl Session {
         match action {
             Action::Hint => effects.extend(self.next_hint()),
             Action::Chapter => effects.extend(self.chapter()),
-            Action::Next | Action::Continue if self.is_part_pass_shown() => {
-                self.current.passed_part = None
-            }
+            Action::Next if self.is_part_pass_shown() => self.current.passed_part = None,
             Action::Next => effects.extend(self.next()),
             Action::Previous => effects.extend(self.previous()),
             Action::Project => effects.push(self.toggle_project()),
@@ -209,6 +207,9 @@ impl Session {
             Action::Open => effects.push(Effect::Open(self.current.item, self.location())),
             Action::Check => effects.extend(self.check_key()),
             Action::GoToSaved => effects.extend(self.go_to_saved()),
+            Action::Continue if self.is_part_pass_shown() && !self.is_hint_shown() => {
+                self.current.passed_part = None
+            }
             Action::Continue if self.passed.is_none() => {
                 self.current.hint_dismissed = true;
                 self.agenda_panel = AgendaPanel::Closed;

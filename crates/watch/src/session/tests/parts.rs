@@ -203,6 +203,21 @@ fn after_a_parts_pass_a_hint_may_fill_a_small_screen() {
     assert!(play.screen().contains("close()"), "{}", play.screen());
 }
 
+#[test]
+fn escape_dismisses_a_hint_before_the_parts_pass_behind_it() {
+    let (mut play, verdict) = halfway();
+    play.session.items[0].hints = vec!["Keep a list.".into()];
+    play.judgement(Some(verdict), None);
+    play.keys("h");
+
+    play.key(Key::Escape);
+    assert!(!play.session.is_hint_shown());
+    assert!(play.session.is_part_pass_shown());
+
+    play.key(Key::Escape);
+    assert!(!play.session.is_part_pass_shown());
+}
+
 fn pass_and_break_first_part(play: &mut TestSession, mut verdict: Verdict) {
     play.judgement(Some(verdict.clone()), None);
 
