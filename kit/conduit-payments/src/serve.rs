@@ -88,6 +88,7 @@ pub fn serve(layout: Layout, variables: &[(&str, String)]) {
     if let Some(url) = database.redis_url() {
         println!("{:14} redis-cli -u {url}", "cache");
     }
+    println!("The databases start empty, also after a save.");
     println!("A process that exits is restarted. Its URL stays the same.");
     let paths = HIDDEN_PATHS.join(", ");
     println!("Log lines for {paths} and simulated users are hidden.");
@@ -100,13 +101,15 @@ pub fn serve(layout: Layout, variables: &[(&str, String)]) {
 
     let replicas = ..2;
     let balancer = open_main_port(&processes[replicas]);
-    let [replica_a, replica_b, _, payments] = &mut processes;
-    // The commands that reproduce a failed test of the payments service set ROLE, and use PORT.
-    if env::var("ROLE").is_ok_and(|role| role == "payments") {
-        payments.join(&balancer);
-    } else {
-        replica_a.join(&balancer);
-        replica_b.join(&balancer);
+    let [replica_a, replica_b, worker, payments] = &mut processes;
+    // The commands that reproduce a failed test of one process set its ROLE, and use the main port.
+    match env::var("ROLE").as_deref() {
+        Ok("payments") => payments.join(&balancer),
+        Ok("worker") => worker.join(&balancer),
+        _ => {
+            replica_a.join(&balancer);
+            replica_b.join(&balancer);
+        }
     }
     let mut traffic = Traffic::default();
     let mut first_seen = BTreeMap::new();

@@ -28,8 +28,15 @@ pub fn serve(layout: Layout) {
     let controls = Controls::start(nearby_port(5));
     let (moderator, notifier) = (controls.moderator(), controls.notifier());
 
+    // The commands that reproduce a failed test of the worker set ROLE, and use the main port.
+    let reproduces_worker =
+        layout >= Layout::WithWorker && env::var("ROLE").is_ok_and(|role| role == "worker");
+
     let api = |name| {
         let mut launch = replica(&database, name);
+        if reproduces_worker {
+            launch = launch.env("ROLE", "api");
+        }
         if layout >= Layout::WithModeration && env::var_os("MODERATION_URL").is_none() {
             launch = launch.env("MODERATION_URL", moderator.url("/checks"));
         }
@@ -75,6 +82,7 @@ pub fn serve(layout: Layout) {
         println!("{name:14} http://127.0.0.1:{port}  (PID {pid})");
     }
     println!("These URLs forward to the processes, which get a new PORT at each start.");
+    println!("The database starts empty, also after a save.");
     println!("psql {}", database.url());
     if let Some(url) = database.redis_url() {
         println!("redis-cli -u {url}");
@@ -86,7 +94,13 @@ pub fn serve(layout: Layout) {
     }
 
     let balancer = open_main_port(&processes[replicas]);
-    for process in &mut processes[replicas] {
+    let (replica_processes, workers) = processes.split_at_mut(replicas.end);
+    let backends = if reproduces_worker {
+        workers
+    } else {
+        replica_processes
+    };
+    for process in backends {
         process.join(&balancer);
     }
     let mut traffic = Traffic::default();
