@@ -58,3 +58,29 @@ fn has_any(line: &str, words: &[&str]) -> bool {
     let line = line.to_lowercase();
     words.iter().any(|word| line.contains(word))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_problem_needs_a_whole_word_but_an_error_can_be_part_of_a_name() {
+        for line in ["Unhandled exception", "panic: no rows", "WARN pool is full"] {
+            assert!(is_problem(line), "{line}");
+        }
+
+        assert!(is_error("KeyError: 'user'"));
+        assert!(!is_problem("saved 3 terraces"));
+        assert!(!is_error("WARN pool is full"));
+    }
+
+    #[test]
+    fn a_server_that_announces_its_address_is_not_printing_to_debug() {
+        for line in ["Listening on :8080", " * Running on http://127.0.0.1:5000"] {
+            assert!(announces_address(line), "{line}");
+            assert!(!is_print(line), "{line}");
+        }
+
+        assert!(is_print("user = None"));
+    }
+}
