@@ -130,19 +130,19 @@ fn parse_reference<'a>(course: &'a Course, text: &str) -> Option<(&'a Exercise, 
 
 #[test]
 #[ignore = "deep tier"]
-fn deep_stage_of_part_1_passes() {
+fn deep_first_conduit_stage_of_junior_passes() {
     assert_solution_passes("conduit_health");
 }
 
 #[test]
 #[ignore = "deep tier"]
-fn deep_stage_of_part_2_passes() {
+fn deep_first_conduit_stage_of_mid_passes() {
     assert_solution_passes("conduit_postgres");
 }
 
 #[test]
 #[ignore = "deep tier"]
-fn deep_stage_of_part_3_passes() {
+fn deep_first_conduit_stage_of_senior_passes() {
     assert_solution_passes("conduit_payments");
 }
 
@@ -178,12 +178,12 @@ fn deep_variant_of_raftkv_passes() {
 
 #[test]
 #[ignore = "deep tier"]
-fn deep_variant_of_part_1_passes() {
+fn deep_variant_of_conduit_limits_passes() {
     assert_variant_passes("conduit_limits");
 }
 
 #[test]
 #[ignore = "deep tier"]
-fn deep_variant_of_all_parts_passes() {
+fn deep_variant_of_conduit_game_day_passes() {
     assert_variant_passes("conduit_game_day");
 }
