@@ -166,6 +166,7 @@ DEEP_TESTS = (
         owns=("crates/ops/src/monitoring.rs", "*/pager.rs"),
         uses=("kit/conduit-system/*",),
     ),
+    DeepTest("deep_worker_role", owns=("kit/conduit-system/src/serve.rs",)),
     DeepTest("deep_references"),
     DeepTest("deep_first_conduit_stage"),
     DeepTest("deep_variant_of_httpd", owns=("*/variants/httpd_*", "exercises/*/httpd_*/tests.rs")),

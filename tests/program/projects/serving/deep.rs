@@ -8,8 +8,7 @@ use rustix::process::Signal;
 
 use super::{address_after, call};
 use crate::support::browser::browser;
-use crate::support::installers::SERVERS;
-use crate::support::installers::install;
+use crate::support::installers::{SERVERS, install, with_servers};
 use crate::support::pty::Terminal;
 use crate::support::pty::eventually;
 use crate::support::{TestProject, assert_has, stderr, stdout, write};
@@ -92,6 +91,29 @@ fn deep_web_client_works_with_an_early_and_a_complete_service() {
     }
 }
 
+/// The command that reproduces a failed test of the worker sets `ROLE`.
+#[test]
+#[ignore = "deep tier"]
+fn deep_worker_role_gives_the_main_port_to_the_worker() {
+    let stage = "conduit_outbox";
+    let project = workspace();
+    project.succeed(&["solution", stage, "--spoil", "--take", "--language=python"]);
+    // The first build may take longer than a terminal waits.
+    let mut build = with_servers(&project, &["run", stage, "--test", "no_such_test"]);
+    build.output().unwrap();
+
+    let mut command = with_servers(&project, &["serve", stage, "--port=0"]);
+    command.env("ROLE", "worker");
+    let terminal = Terminal::run(&project.workspace(), command);
+    terminal.set_size(200, 1000);
+
+    let main = address_after(&terminal, "Serving conduit at");
+    let replica = address_after(&terminal, "replica A     ");
+    assert_has(&call(&main, "GET /health"), " 200 ");
+    assert_has(&call(&main, "GET /api/tags"), " 404 ");
+    assert_has(&call(&replica, "GET /api/tags"), " 200 ");
+}
+
 #[test]
 #[ignore = "deep tier"]
 fn deep_monitoring_pages_for_an_outage_and_resolves() {
@@ -99,8 +121,7 @@ fn deep_monitoring_pages_for_an_outage_and_resolves() {
     let programs = install(&[("monitoring/bin", UNPACK_MONITORING)]);
     let project = workspace();
     project.succeed(&["solution", stage, "--spoil", "--take"]);
-    let mut inspect =
-        crate::support::installers::with_servers(&project, &["inspect", stage, "--format=json"]);
+    let mut inspect = with_servers(&project, &["inspect", stage, "--format=json"]);
     let output = inspect.output().unwrap();
     assert!(output.status.success(), "{}", stderr(&output));
     let dashboard: serde_json::Value = stdout(&output).parse().unwrap();
