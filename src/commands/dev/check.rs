@@ -47,8 +47,8 @@ pub struct Options {
     #[arg(long, conflicts_with_all = ["full", "force", "write", "sample", "records", "agree"])]
     solutions: bool,
     /// Run only the static checks and report missing or outdated verification records, without
-    /// compiling
-    #[arg(long, conflicts_with_all = ["full", "force", "write", "sample", "agree", "load"])]
+    /// compiling. With --write, convert the current records of earlier releases
+    #[arg(long, conflicts_with_all = ["full", "force", "sample", "agree", "load"])]
     records: bool,
     /// Test only the reference's commits for the parts of stages. With --sample, test three of them
     #[arg(long, conflicts_with_all = ["full", "write", "solutions", "records", "agree", "load"])]

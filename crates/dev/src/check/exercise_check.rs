@@ -6,6 +6,7 @@ use backlings_course::project::ticket::UNTESTED_FIX;
 use backlings_course::{
     Course, CourseError, Exercise, ExpectedFailure, ExpectedFailures, File, HouseRule, Runner,
 };
+use backlings_judge::fingerprint::Normalizer;
 
 use super::cache::keys::{Inputs, Keys, target_key};
 use super::record::Recorded;
@@ -23,16 +24,18 @@ pub(super) struct ExerciseCheck<'a> {
 
 impl<'a> ExerciseCheck<'a> {
     /// Reads an exercise's targets and its record, and keeps the cached results that are still valid.
+    /// A run that judges nothing needs no `keys`.
     pub(super) fn new(
         course: &Course,
         exercise: &'a Exercise,
-        keys: &Keys<'_>,
+        keys: Option<&Keys<'_>>,
         mut cached_results: TargetResults,
         check_shadowing: bool,
     ) -> Self {
         // The static checks report unreadable files.
         let targets = keys
-            .exercise(course, exercise)
+            .map(|keys| keys.exercise(course, exercise))
+            .transpose()
             .and_then(|inputs| targets(course, exercise, inputs, check_shadowing))
             .unwrap_or_default();
 
@@ -160,7 +163,7 @@ fn is_cache_hit(
 fn targets(
     course: &Course,
     exercise: &Exercise,
-    inputs: Inputs,
+    inputs: Option<Inputs>,
     check_shadowing: bool,
 ) -> Result<Vec<Target>, CourseError> {
     let solution = course.solution(exercise)?;
@@ -168,12 +171,15 @@ fn targets(
     let mut linted_files = course.original_files(exercise)?;
     linted_files.extend_from_slice(&solution);
 
+    let normalizer = Normalizer::new(course, exercise)?;
     let mut targets = Vec::new();
     let mut add = |kind: TargetKind, files: Vec<File>| {
-        let key = target_key(inputs.own, &kind, &files);
+        let key = inputs
+            .map(|inputs| target_key(inputs.own, &normalizer, &kind, &files))
+            .unwrap_or_default();
         targets.push(Target {
             regression_key: inputs
-                .with_regressions
+                .and_then(|inputs| inputs.with_regressions)
                 .map(|regressions| format!("{key} {regressions}")),
             key,
             kind,

@@ -134,10 +134,10 @@ impl Checker<'_> {
     ) -> Vec<ExerciseCheck<'e>> {
         let options = &self.options;
         let prepare = |_, exercise| {
-            let cached_results = if options.scope == Scope::Records {
-                TargetResults::new()
+            let (keys, cached_results) = if options.scope == Scope::Records {
+                (None, TargetResults::new())
             } else {
-                cache.get(exercise)
+                (Some(keys), cache.get(exercise))
             };
             let mut check =
                 ExerciseCheck::new(self.course, exercise, keys, cached_results, options.names);

@@ -10,6 +10,7 @@ use backlings_course::{Course, Exercise, LEGACY_RECORD_FILES, Record};
 
 use super::cache::full_run::FULL_RUN;
 use super::exercise_check::ExerciseCheck;
+use super::options::Scope;
 use super::record::Status;
 use super::{Checker, can_run};
 
@@ -18,6 +19,9 @@ impl Checker<'_> {
     pub(super) fn write(&self, checks: &mut [ExerciseCheck<'_>]) -> anyhow::Result<()> {
         for check in checks {
             let exercise = check.exercise;
+            if self.options.scope == Scope::Records && !check.recorded.is_current() {
+                continue;
+            }
             let Some(record) = updated_record(self.course, check) else {
                 continue;
             };
@@ -65,8 +69,16 @@ impl Checker<'_> {
 
 /// Returns the record to save. An exercise that couldn't be judged keeps the one it has.
 fn updated_record(course: &Course, check: &ExerciseCheck<'_>) -> Option<Record> {
-    let saved_record = check.recorded.record.clone();
-    if !can_run(check.exercise) {
+    let own_files = check.recorded.own_files.map(|hash| hash.to_string());
+    let mut saved_record = check.recorded.record.clone();
+    if let Some(record) = &mut saved_record
+        && check.recorded.is_current()
+    {
+        // This converts the key of an earlier release.
+        record.own_files.clone_from(&own_files);
+    }
+
+    if !can_run(check.exercise) || check.results.is_empty() {
         return saved_record;
     }
     let Some(failures) = check.failures() else {
@@ -81,7 +93,7 @@ fn updated_record(course: &Course, check: &ExerciseCheck<'_>) -> Option<Record> 
     if !has_findings {
         return Some(Record {
             failures,
-            own_files: check.recorded.own_files.map(|hash| hash.to_string()),
+            own_files,
         });
     }
 

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use backlings_course::{ContentHash, Course, CourseError, Exercise, File, Runner};
-use backlings_judge::fingerprint::{code, hash, text};
+use backlings_judge::fingerprint::{Normalizer, hash, text};
 use backlings_judge::{EnvironmentError, Fingerprints, Judge};
 
 use crate::check::target::TargetKind;
@@ -85,12 +85,17 @@ pub struct Inputs {
 }
 
 /// Returns the key of a target that consists of these files.
-pub(crate) fn target_key(context: ContentHash, kind: &TargetKind, files: &[File]) -> String {
+pub(crate) fn target_key(
+    context: ContentHash,
+    normalizer: &Normalizer<'_>,
+    kind: &TargetKind,
+    files: &[File],
+) -> String {
     let files = files.iter().map(|file| {
         let content = match kind {
             // Comments and formatting matter to rustfmt and clippy, so hash the full text.
             TargetKind::Lints => text(&file.bytes),
-            _ => code(&file.name, &file.bytes),
+            _ => normalizer.code(&file.name, &file.bytes),
         };
         (file.name.clone(), content)
     });

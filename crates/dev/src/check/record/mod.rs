@@ -1,5 +1,6 @@
 //! Compares an exercise's verification record with its files and with the judged outcomes.
 
+mod legacy;
 pub(super) mod outcomes;
 mod own_files;
 
@@ -31,12 +32,15 @@ impl Recorded {
     /// Reads an exercise's verification record, and finds out whether it is current.
     pub(super) fn load(course: &Course, exercise: &Exercise, targets: &[Target]) -> Self {
         // The static checks report unreadable files.
-        let own_files = own_files::fingerprint(course, exercise).ok();
+        let own_files = own_files::fingerprint(course, exercise, targets).ok();
         let loaded = course.record(exercise);
 
         let status = match &loaded {
             Ok(Some(record)) => {
-                let has_same_files = own_files.is_some_and(|hash| record.is_for(hash));
+                let has_same_files = own_files.is_some_and(|hash| {
+                    record.is_for(hash)
+                        || legacy::fingerprint(course, exercise).is_ok_and(|it| record.is_for(it))
+                });
                 if has_same_files && has_same_wrong_answers(record, targets) {
                     Status::Current
                 } else {

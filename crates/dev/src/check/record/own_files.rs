@@ -1,9 +1,11 @@
-//! Hashes the files in an exercise's own directories that can affect a verdict. Anything shared,
+//! Hashes whatever can affect a verdict in an exercise's own directories. Anything shared,
 //! such as the kit or an earlier stage, is left out.
 
-use backlings_course::project::STATEMENT;
-use backlings_course::{ContentHash, Course, CourseError, Exercise};
-use backlings_judge::fingerprint::{hash, text};
+use backlings_course::project::{STATEMENT, patch};
+use backlings_course::{ContentHash, Course, CourseError, Exercise, File, problem_text};
+use backlings_judge::fingerprint::{Normalizer, hash};
+
+use crate::check::target::{Target, TargetKind};
 
 /// The keys of `exercise.toml` that can affect a verdict.
 const SETTINGS: [&str; 14] = [
@@ -23,35 +25,54 @@ const SETTINGS: [&str; 14] = [
     "server",
 ];
 
-/// Hashes one variant's settings, sources and diffs.
+/// Hashes one variant's settings, sources and diffs. A diff counts by its effect on the code, so it
+/// doesn't matter how it is written.
 pub(super) fn fingerprint(
     course: &Course,
     exercise: &Exercise,
+    targets: &[Target],
 ) -> Result<ContentHash, CourseError> {
-    let bundle = course.bundle();
+    let normalizer = Normalizer::new(course, exercise)?;
+
     let mut files = Vec::new();
-    for path in sources(course, exercise)? {
-        if bundle.contains(&path) {
-            files.push((file_name(&path), text(&bundle.read(&path)?)));
-        }
+    for file in sources(course, exercise)? {
+        let code = normalizer.code(&file.name, &file.bytes);
+        files.push((file_name(&file.name), code));
     }
 
-    for path in diffs(course, exercise)? {
-        if bundle.contains(&path) {
-            files.push((file_name(&path), changes(&bundle.text(&path)?)));
-        }
+    let revisions = own_revisions(course, exercise)?;
+    for (before, after) in revisions.iter().zip(revisions.iter().skip(1)) {
+        files.push((String::new(), changed_lines(&normalizer, before, after)));
     }
 
-    // Only the settings that affect a verdict count, in a form that doesn't depend on their order.
-    let spec_text = bundle.text(&format!("{}/exercise.toml", exercise.dir()))?;
-    let spec: toml::Table = spec_text.parse().unwrap_or_default();
-    let mut settings = serde_json::json!(SETTINGS.map(|key| spec.get(key)));
-    settings.sort_all_objects();
-    Ok(hash(&settings.to_string(), files))
+    let solution = course.solution(exercise)?;
+    for target in targets {
+        let TargetKind::Wrong(name) = &target.kind else {
+            continue;
+        };
+        let base = course.wrong_answer_base(exercise, name, &solution)?;
+        let mistake = if exercise.edits_project() {
+            changed_lines(&normalizer, &base, &target.files)
+        } else {
+            changed_files(&normalizer, &base, &target.files)
+        };
+        files.push((name.clone(), mistake));
+    }
+    Ok(hash(&settings(course, exercise)?, files))
 }
 
-/// Returns the paths at which the stub, the tests, the provided files and the solution may be.
-fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
+/// Returns the settings that affect a verdict, in a form that doesn't depend on their order.
+pub(super) fn settings(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
+    let path = format!("{}/exercise.toml", exercise.dir());
+    let spec: toml::Table = course.bundle().text(&path)?.parse().unwrap_or_default();
+
+    let mut settings = serde_json::json!(SETTINGS.map(|key| spec.get(key)));
+    settings.sort_all_objects();
+    Ok(settings.to_string())
+}
+
+/// Returns the stub, the tests, the provided files and the solution, as the course stores them.
+pub(super) fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<File>, CourseError> {
     let mut dirs = vec![exercise.dir(), exercise.solution_dir()];
     // The fixes for an incident's other causes are among its wrong answers.
     for cause in exercise.causes() {
@@ -64,10 +85,10 @@ fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseEr
         files.retain(|file| file.name != STATEMENT);
     }
 
-    let mut paths = Vec::new();
+    let mut places = Vec::new();
     for file in &files {
         for dir in &dirs {
-            paths.push(format!("{dir}/{}", file.name));
+            places.push((dir.clone(), &file.name));
         }
     }
 
@@ -75,34 +96,81 @@ fn sources(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseEr
     for file in &files {
         let dir = course.source_dir(exercise, &file.name);
         if dir != exercise.dir() {
-            paths.push(format!("{dir}/{}", file.name));
+            places.push((dir, &file.name));
         }
     }
-    Ok(paths)
-}
 
-/// Returns the paths at which the wrong answers, a stage's changes and a ticket's history may be.
-fn diffs(course: &Course, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
-    let wrong = format!("{}/wrong", exercise.solution_dir());
-    let mut paths = course.bundle().list(&wrong)?;
-    paths.retain(|path| path.ends_with(".diff"));
-    if let Some(project) = course.project_of(exercise) {
-        let language = project.language_of(exercise);
-        paths.push(exercise.history_path(language));
-        paths.push(Course::changes_path(exercise, language));
+    let bundle = course.bundle();
+    let mut sources = Vec::new();
+    for (dir, name) in places {
+        let path = format!("{dir}/{name}");
+        if bundle.contains(&path) {
+            sources.push(File::new(name, bundle.read(&path)?));
+        }
     }
-    Ok(paths)
+    Ok(sources)
 }
 
-/// Returns a diff without its header, which has the hint, and without the line numbers, which
+/// Returns the code that a stage or a ticket builds on, followed by its own revisions that are judged.
+fn own_revisions(course: &Course, exercise: &Exercise) -> Result<Vec<Vec<File>>, CourseError> {
+    let mut revisions = Vec::new();
+    if let Some(ticket) = exercise.ticket() {
+        revisions.push(course.ticket_base(exercise, ticket.language)?);
+        revisions.extend(course.merge_target(exercise)?);
+    }
+    if exercise.edits_project() {
+        revisions.push(course.stub(exercise)?);
+        revisions.push(course.solution(exercise)?);
+    }
+    Ok(revisions)
+}
+
+/// Returns the lines of code that differ between two revisions. The other lines and the line numbers
 /// depend on the earlier stages.
-fn changes(diff: &str) -> String {
-    let lines = diff.lines().skip_while(|line| !line.starts_with("--- "));
-    let lines: Vec<&str> = lines.filter(|line| !line.starts_with("@@ ")).collect();
-    lines.join("\n")
+fn changed_lines(normalizer: &Normalizer<'_>, before: &[File], after: &[File]) -> String {
+    let code_only_in = |files: &[File], others: &[File]| -> Vec<File> {
+        let changed = files.iter().filter(|file| !others.contains(file));
+        changed.map(|file| in_lines(normalizer, file)).collect()
+    };
+    let diff = patch::diff(&code_only_in(before, after), &code_only_in(after, before));
+
+    let lines = diff.split_inclusive('\n');
+    lines
+        .filter(|line| !line.starts_with([' ', '@', '\n']))
+        .collect()
+}
+
+/// Returns a file's code in lines that a diff can compare. Rust's tokens have no line breaks of their
+/// own.
+fn in_lines(normalizer: &Normalizer<'_>, file: &File) -> File {
+    let code = normalizer.code(&file.name, &file.bytes);
+    if !file.name.ends_with(".rs") {
+        return File::new(&file.name, code);
+    }
+
+    let mut lines = String::new();
+    for line in code.split_inclusive([';', ',', '{', '}', ')']) {
+        lines += line;
+        lines.push('\n');
+    }
+    File::new(&file.name, lines)
+}
+
+/// Returns the code of the files that a wrong answer changes, so that the place of the mistake counts
+/// too. The problem statement doesn't, because it may list the parts.
+fn changed_files(normalizer: &Normalizer<'_>, solution: &[File], wrong: &[File]) -> String {
+    let mut code = String::new();
+    for file in wrong.iter().filter(|file| !solution.contains(file)) {
+        let text = file.text();
+        let statement = problem_text::header(&file.name, &text);
+        let body = text.strip_prefix(statement).unwrap_or(&text);
+        code += &format!("{}\n", file.name);
+        code += &normalizer.code(&file.name, body.as_bytes());
+    }
+    code
 }
 
 /// Leaves out the directories, so that moving an exercise to another topic changes nothing.
-fn file_name(path: &str) -> String {
+pub(super) fn file_name(path: &str) -> String {
     path.rsplit('/').next().unwrap_or(path).into()
 }

@@ -1,9 +1,9 @@
 //! Defines what a verdict depends on.
 //!
 //! Every command that reuses verdicts builds its cache key here: `check`, `grade`, `dev check` and
-//! `dev mutants`. Comments and formatting in an exercise's Rust files are ignored, so changing
-//! them invalidates nothing.
+//! `dev mutants`. Changing what a [`Normalizer`] removes, such as a comment, invalidates nothing.
 
+mod code;
 mod kit;
 
 use std::collections::HashMap;
@@ -11,10 +11,11 @@ use std::sync::Mutex;
 
 use backlings_base::sync::lock;
 use backlings_course::project::STATEMENT;
-use backlings_course::{ContentHash, Course, CourseError, Exercise, File, Group, Runner, go};
+use backlings_course::{ContentHash, Course, CourseError, Exercise, Group, Runner, go};
 
 use crate::Sources;
-use crate::sources::rust_source::tokens;
+
+pub use code::Normalizer;
 
 /// The version of the judge's behavior. Increment it when a verdict in
 /// `tests/program/authoring/dev_check/verdicts.rs` changes, or when `dev check` becomes stricter
@@ -54,26 +55,17 @@ impl<'a> Fingerprints<'a> {
     pub fn own_tests(&self, exercise: &Exercise) -> Result<ContentHash, CourseError> {
         let settings = self.settings(exercise)?;
 
-        let files = self.course.original_files(exercise)?;
-        // A stage's patches are for the learner, unless its tests name one.
-        let names_patch =
-            |file: &File| file.name.ends_with(".rs") && file.text().contains(".diff\"");
-        let ignores_patches = exercise.is_stage() && !files.iter().any(names_patch);
+        let normalizer = Normalizer::new(self.course, exercise)?;
 
         let mut contents = Vec::new();
-        for file in files {
+        for file in self.course.original_files(exercise)? {
             let is_answer = exercise.files.contains(&file.name);
             let is_statement = exercise.edits_project() && file.name == STATEMENT;
-            let is_ignored_patch = ignores_patches && file.name.ends_with(".diff");
-            if is_answer || is_statement || is_ignored_patch {
+            if is_answer || is_statement {
                 continue;
             }
 
-            let content = if exercise.data.contains(&file.name) {
-                text(&file.bytes)
-            } else {
-                code(&file.name, &file.bytes)
-            };
+            let content = normalizer.code(&file.name, &file.bytes);
             contents.push((file.name, content));
         }
         Ok(hash(&settings.to_string(), contents))
@@ -175,14 +167,6 @@ pub fn test_binary(course: &Course, exercise: &Exercise) -> Result<ContentHash, 
     let given = given.map(|file| (file.name, text(&file.bytes)));
     let kit = kit::files_of_group(course.bundle(), group)?;
     Ok(hash(&context.to_string(), given.chain(kit)))
-}
-
-/// Returns the part of a file that can affect a verdict: the tokens of a Rust file, and the text of
-/// any other.
-pub fn code(name: &str, bytes: &[u8]) -> String {
-    let text = text(bytes);
-    let tokens = name.ends_with(".rs").then(|| tokens::normalize(&text));
-    tokens.flatten().unwrap_or(text)
 }
 
 /// Returns a file's text with Unix line endings, so that it is the same in every checkout.
