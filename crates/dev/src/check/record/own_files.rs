@@ -1,8 +1,12 @@
 //! Hashes whatever can affect a verdict in an exercise's own directories. Anything shared,
 //! such as the kit or an earlier stage, is left out.
 
+use std::collections::BTreeSet;
+
 use backlings_course::project::{STATEMENT, patch};
-use backlings_course::{ContentHash, Course, CourseError, Exercise, File, problem_text};
+use backlings_course::{
+    ContentHash, Course, CourseError, Exercise, File, WrongAnswer, problem_text,
+};
 use backlings_judge::fingerprint::{Normalizer, hash};
 
 use crate::check::target::{Target, TargetKind};
@@ -45,6 +49,7 @@ pub(super) fn fingerprint(
         files.push((String::new(), changed_lines(&normalizer, before, after)));
     }
 
+    let mut hashed_languages = BTreeSet::new();
     let solution = course.solution(exercise)?;
     for target in targets {
         let TargetKind::Wrong(name) = &target.kind else {
@@ -57,6 +62,15 @@ pub(super) fn fingerprint(
             changed_files(&normalizer, &base, &target.files)
         };
         files.push((name.clone(), mistake));
+
+        // The reference in another language is only judged as the base of a wrong answer.
+        if let Some(language) = WrongAnswer::language(name)
+            && exercise.is_stage()
+            && hashed_languages.insert(language)
+        {
+            let before = course.reference_before(exercise, language)?;
+            files.push((String::new(), changed_lines(&normalizer, &before, &base)));
+        }
     }
     Ok(hash(&settings(course, exercise)?, files))
 }
