@@ -1,6 +1,6 @@
 //! The targets that are verified for each exercise, and their results.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use backlings_course::{ExpectedFailure, File};
 use backlings_judge::Verdict;
@@ -59,6 +59,9 @@ pub struct TargetResult {
     #[serde(rename = "ended")]
     pub(super) outcome: ExpectedFailure,
     pub(super) messages: StableMessages,
+    /// The hashes of the messages that at least one run printed.
+    #[serde(default)]
+    pub(super) all_messages: BTreeSet<String>,
     pub(super) findings: Vec<Finding>,
     /// Whether `cargo test` gave the same result.
     pub(super) cargo: bool,
@@ -76,9 +79,11 @@ pub struct TargetResult {
 impl TargetResult {
     /// Summarizes the runs of a target, without a key or findings. The first run decides the outcome.
     pub(super) fn of_runs(verdicts: &[Verdict]) -> Option<Self> {
+        let messages_by_test = verdicts.iter().flat_map(Verdict::message_hashes);
         Some(Self {
             outcome: verdicts.first()?.failure_summary(),
             messages: StableMessages::of(verdicts),
+            all_messages: messages_by_test.flat_map(|(_, hashes)| hashes).collect(),
             runs: u32::try_from(verdicts.len()).ok()?,
             ..Self::default()
         })

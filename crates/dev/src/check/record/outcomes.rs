@@ -75,10 +75,16 @@ impl RecordedOutcome<'_> {
             return seen.clone();
         }
 
+        let changed = result.messages.changed_since(recorded);
         let mut updated = recorded.clone();
-        for test in result.messages.changed_since(recorded) {
-            if let Some(hash) = seen.messages.get(test) {
-                updated.messages.insert(test.into(), hash.clone());
+        for (test, hash) in &mut updated.messages {
+            // One disturbed run, such as a timeout on a busy machine, must not preserve a message
+            // that the edited exercise can no longer print.
+            let is_unconfirmed = !self.is_current && !result.all_messages.contains(hash);
+            if (is_unconfirmed || changed.contains(&test.as_str()))
+                && let Some(new_hash) = seen.messages.get(test)
+            {
+                hash.clone_from(new_hash);
             }
         }
         updated
@@ -156,6 +162,21 @@ mod tests {
         assert_eq!(updated(false, "a2 b2", "a"), outcome("a2 b1"));
         assert_eq!(updated(false, "a2 c2", ""), outcome("a2 c2"));
         assert_eq!(updated(true, "a2 c2", ""), known);
+    }
+
+    #[test]
+    fn an_outdated_record_only_keeps_the_messages_that_a_run_printed() {
+        let known = outcome("a1 b3");
+        let outdated = RecordedOutcome {
+            is_current: false,
+            ..current(&known, false)
+        };
+        let unstable = TargetResult {
+            all_messages: ["2", "3", "4"].map(String::from).into(),
+            ..result("a2 b4", "")
+        };
+
+        assert_eq!(outdated.updated(&unstable), outcome("a2 b3"));
     }
 
     #[test]
