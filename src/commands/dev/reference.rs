@@ -1,15 +1,18 @@
 //! `backlings dev reference`: turns a project's reference or a ticket into a Git repository, and
 //! back.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use backlings_base::exit::Exit;
 use backlings_base::text::count;
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, Language, escape_controls};
+use backlings_dev::reference::dependents::{
+    Dependents, Failure, NEW_BASE, OLD_BASE, Outcome, Remedy,
+};
 use backlings_dev::reference::{Reference, ticket};
-use backlings_ui::output;
+use backlings_ui::{Mark, Style, invocation, output};
 
-use super::setup::course_dir;
+use super::setup::{course_dir, state_dir};
 use crate::commands::shared::options::Global;
 use crate::commands::shared::project;
 
@@ -47,38 +50,99 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         None => project.default_language(),
     };
 
-    if let Some(ticket) = ticket {
-        let message = if options.write {
-            ticket::write(ticket, language, &options.dir, &dir)?;
-            "Wrote the history and the fix. Run `backlings dev check` to test them."
-        } else {
-            ticket::check_out(&course, ticket, language, &options.dir)?;
-            "Created the repository. Edit its commits, then run this command again with `--write`."
-        };
-        output::lines([message])?;
-        return Ok(Exit::Passed);
-    }
-
     let reference = Reference {
         course: &course,
         stages: stages_to_edit(&course, &project.name, optional_stage),
         language,
     };
-    let message = if options.write {
-        let stage_count = reference.write(&options.dir, &dir)?;
-        let stages = count(stage_count, "stage");
-        format!("Wrote the starter and {stages}. Run `backlings dev check` to test them.")
+    if !options.write {
+        output::lines([check_out(&reference, ticket, &options.dir)?])?;
+        return Ok(Exit::Passed);
+    }
+
+    let written = ticket.map_or_else(|| reference.stages.clone(), |ticket| vec![ticket]);
+    let dependents = Dependents::read(&course, &dir, &written, language);
+    output::lines([write(&reference, ticket, &options.dir, &dir)?])?;
+
+    let outcomes = dependents.rebase(&state_dir(&dir).join("conflicts"))?;
+    let style = Style::stdout();
+    for outcome in &outcomes {
+        output::lines(outcome_lines(outcome, language, &style))?;
+    }
+    Ok(Exit::passed_if(outcomes.iter().all(|it| it.result.is_ok())))
+}
+
+/// Creates the repository of `ticket`, or else of the reference, and returns what to print.
+fn check_out(
+    reference: &Reference<'_>,
+    ticket: Option<&Exercise>,
+    repository: &Path,
+) -> anyhow::Result<String> {
+    let created = if let Some(ticket) = ticket {
+        ticket::check_out(reference.course, ticket, reference.language, repository)?;
+        "the repository".to_string()
     } else {
-        let stage_count = reference.check_out(&options.dir)?;
-        let stages = count(stage_count, "stage");
-        format!(
-            "Created {} with the starter and {stages}. Edit its commits, then run this command \
-             again with `--write`.",
-            options.dir.display()
-        )
+        let stages = count(reference.check_out(repository)?, "stage");
+        format!("{} with the starter and {stages}", repository.display())
     };
-    output::lines([message])?;
-    Ok(Exit::Passed)
+    Ok(format!(
+        "Created {created}. Edit its commits, then run this command again with `--write`."
+    ))
+}
+
+/// Writes the commits of `ticket`, or else of the reference, and returns what to print.
+fn write(
+    reference: &Reference<'_>,
+    ticket: Option<&Exercise>,
+    repository: &Path,
+    course_dir: &Path,
+) -> anyhow::Result<String> {
+    let written = if let Some(ticket) = ticket {
+        ticket::write(ticket, reference.language, repository, course_dir)?;
+        "the history and the fix".to_string()
+    } else {
+        let stages = count(reference.write(repository, course_dir)?, "stage");
+        format!("the starter and {stages}")
+    };
+    Ok(format!(
+        "Wrote {written}. Run `backlings dev check` to test them."
+    ))
+}
+
+/// Says that a diff was rebased, or why it wasn't and what to do.
+fn outcome_lines(outcome: &Outcome<'_>, language: Language, style: &Style) -> Vec<String> {
+    let (exercise, name) = (&outcome.exercise.name, &outcome.name);
+    let Err(Failure { error, remedy }) = &outcome.result else {
+        return vec![format!("{} Rebased {name}", style.sign(Mark::Passed))];
+    };
+
+    let language = language.name();
+    let steps = match remedy {
+        Remedy::ResolveIn(repository) => {
+            let dir = invocation::quoted(repository);
+            vec![
+                format!("Run `git -C {dir} rebase --onto {NEW_BASE} {OLD_BASE}`, and resolve the conflicts."),
+                format!("Then run `backlings dev reference {exercise} {dir} --language {language} --write`."),
+            ]
+        }
+        Remedy::RestoreBase => vec![
+            "Restore the project's diffs from a commit in which it applied, and run this command again.".into(),
+        ],
+        Remedy::RecreateAnswer(answer) => {
+            let version = if outcome.exercise.is_ticket() { format!(" --language {language}") } else { String::new() };
+            vec![format!("Recreate it with `backlings dev wrong {exercise} {answer}{version}`.")]
+        }
+        Remedy::RecreatePatch => vec![format!("Recreate it as a diff against the commit before {exercise}.")],
+    };
+
+    let problem = format!("Can't rebase {name}: {error}");
+    let mut lines = vec![format!(
+        "{} {}",
+        style.sign(Mark::Failed),
+        escape_controls(&problem)
+    )];
+    lines.extend(steps.iter().map(|step| format!("    {step}")));
+    lines
 }
 
 /// Returns a project's required stages. With an `optional` stage, returns those before it and then that stage.

@@ -60,7 +60,7 @@ fn diffs_are_rebased_and_conflicts_are_reported() {
     let text = stdout(&output);
     assert_eq!(output.status.code(), Some(1), "{text}");
     assert!(
-        text.contains("b.diff: the solution and the mistake both changed one.rs"),
+        text.contains("b.diff: the solution and the diff both changed one.rs"),
         "{text}"
     );
     assert_eq!(read("wrong/b.diff"), b);

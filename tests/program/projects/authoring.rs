@@ -74,6 +74,13 @@ fn dev_check_verifies_a_stage_and_learners_get_its_known_mistakes() {
         "-9,7 +9,7",
     );
     project.succeed(&records);
+
+    // A comment in the reference isn't judged, even on a line that a wrong answer changes.
+    for path in ["rust.diff", "wrong/typo.diff"] {
+        let path = format!("solutions/01_basics/two/{path}");
+        edit(&path, "one two\"", "one two\" /* Both. */");
+    }
+    project.succeed(&records);
     edit("solutions/01_basics/two/rust.diff", "one two", "one  two");
     assert_has(&project.fail(1, &records), "is outdated");
 }
@@ -193,7 +200,7 @@ fn errors_in_a_project_are_reported_with_their_file() {
     write(&changes, &diff("main.sh", "other\n", "code\n"));
     let output = project.fail(1, &check);
     assert_has(&output, "two/sh.diff");
-    assert_has(&output, "apply to the previous stage");
+    assert_has(&output, "apply to the code before them");
 
     let settings = project
         .course_dir()

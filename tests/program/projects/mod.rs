@@ -8,6 +8,7 @@ mod building;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod crashes;
 mod deep;
+mod dependents;
 mod exporting;
 mod flask;
 mod from_scratch;

@@ -15,8 +15,9 @@ pub enum PatchError {
     #[error("the diff names \"{0}\", which is not a relative path inside the project")]
     BadPath(String),
     #[error(
-        "the changes to {0} don't apply to the previous stage's code; regenerate the diffs with \
-         `backlings dev reference`"
+        "the changes to {0} don't apply to the code before them; restore the project's diffs from a \
+         commit in which they did, and repeat the edit with `backlings dev reference PROJECT DIR \
+         --write`, which rebases what depends on it"
     )]
     DoesNotApply(String),
 }

@@ -3,12 +3,14 @@
 mod history;
 mod merge;
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use anyhow::Context as _;
+use backlings_course::project::patch;
 use backlings_course::{Course, Exercise, File, WrongAnswer, WrongAnswerError};
 
-use super::scaffold::wrong_answer::{text_of, unified_diff};
+use super::scaffold::wrong_answer::text_of;
 pub use history::History;
 
 /// The outcome of rebasing one diff.
@@ -28,8 +30,14 @@ pub enum RebaseError {
     Invalid(#[from] WrongAnswerError),
     #[error("the diff does not apply to any committed revision of the solution either")]
     NoBase,
-    #[error("the solution and the mistake both changed {file} at `{code}`")]
+    #[error("it didn't apply before this change either")]
+    AlreadyBroken,
+    #[error("the solution and the diff both changed {file} at `{code}`")]
     Conflict { file: String, code: String },
+    #[error("the solution and the diff both changed {0}, and one of them adds or removes it")]
+    FileConflict(String),
+    #[error("the reference already contains one of its commits")]
+    NoChange,
     #[error("the current solution already contains the mistake")]
     NoMistake,
 }
@@ -85,7 +93,7 @@ pub fn exercise(
 
 /// Returns the new text of a diff. Its base is the first of the `earlier` solutions that it applies
 /// to.
-fn rebase(
+pub(crate) fn rebase(
     answer: &WrongAnswer,
     earlier: &[Vec<File>],
     current: &[File],
@@ -95,24 +103,7 @@ fn rebase(
         .find_map(|base| Some((base, answer.apply(base).ok()?)))
         .ok_or(RebaseError::NoBase)?;
 
-    let mut diff = String::new();
-    for ((base_file, wrong_file), current_file) in base.iter().zip(&wrong).zip(current) {
-        let name = current_file.name.clone();
-        let result = merge::merge(
-            &name,
-            &text_of(base_file),
-            &text_of(wrong_file),
-            &text_of(current_file),
-        );
-        let bytes = match result {
-            Ok(merged) => merged.into_bytes(),
-            Err(merge::Conflict { code }) => {
-                return Err(RebaseError::Conflict { file: name, code });
-            }
-        };
-        diff.push_str(&unified_diff(current_file, &File { name, bytes }));
-    }
-
+    let diff = patch::diff(current, &merge_files(base, &wrong, current)?);
     if diff.is_empty() {
         return Err(RebaseError::NoMistake);
     }
@@ -121,4 +112,36 @@ fn rebase(
     let text = format!("{}{diff}", answer.head);
     WrongAnswer::parse(&answer.name, &text)?.apply(current)?;
     Ok(text)
+}
+
+/// Takes the changes between `base` and `changed`, and applies them to `current`. The result is sorted
+/// by name.
+pub(crate) fn merge_files(
+    base: &[File],
+    changed: &[File],
+    current: &[File],
+) -> Result<Vec<File>, RebaseError> {
+    let sides = [base, changed, current];
+    let names: BTreeSet<&String> = sides.into_iter().flatten().map(|it| &it.name).collect();
+
+    let mut files = Vec::new();
+    for name in names {
+        let text_in = |side: &[File]| side.iter().find(|it| it.name == *name).map(text_of);
+        let merged = match sides.map(text_in) {
+            [base, changed, current] if changed == base || changed == current => current,
+            [base, changed, current] if current == base => changed,
+            [Some(base), Some(changed), Some(current)] => {
+                let merged = merge::merge(name, &base, &changed, &current);
+                Some(
+                    merged.map_err(|merge::Conflict { code }| RebaseError::Conflict {
+                        file: name.clone(),
+                        code,
+                    })?,
+                )
+            }
+            _ => return Err(RebaseError::FileConflict(name.clone())),
+        };
+        files.extend(merged.map(|text| File::new(name, text)));
+    }
+    Ok(files)
 }

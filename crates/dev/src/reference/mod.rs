@@ -1,6 +1,7 @@
 //! Converts a project's reference between the course's diffs and a Git repository that has one
 //! commit for the starter and one for each stage, or for each of its parts. Authors edit the repository.
 
+pub mod dependents;
 pub mod ticket;
 
 use std::collections::HashMap;
@@ -27,9 +28,25 @@ pub struct Reference<'a> {
     pub language: Language,
 }
 
+#[derive(Clone, PartialEq, Eq)]
 struct Commit {
-    subject: String,
+    author: String,
+    message: String,
     files: Vec<File>,
+}
+
+impl Commit {
+    fn new(message: &str, files: Vec<File>) -> Self {
+        Self {
+            author: AUTHOR.into(),
+            message: message.into(),
+            files,
+        }
+    }
+
+    fn subject(&self) -> &str {
+        self.message.lines().next().unwrap_or_default()
+    }
 }
 
 impl Reference<'_> {
@@ -45,8 +62,8 @@ impl Reference<'_> {
 
         init(dir)?;
         commit(dir, AUTHOR, STARTER, &starter)?;
-        for Commit { subject, files } in stages.iter().flatten() {
-            commit(dir, AUTHOR, subject, files)?;
+        for each in stages.iter().flatten() {
+            commit(dir, &each.author, &each.message, &each.files)?;
         }
         Ok(stages.len())
     }
@@ -55,16 +72,14 @@ impl Reference<'_> {
     fn commits_of(&self, stage: &Exercise) -> anyhow::Result<Vec<Commit>> {
         let parts = self.course.reference_after_parts(stage, self.language)?;
         if parts.is_empty() {
-            return Ok(vec![Commit {
-                subject: stage.name.clone(),
-                files: self.course.reference_after(stage, self.language)?,
-            }]);
+            let files = self.course.reference_after(stage, self.language)?;
+            return Ok(vec![Commit::new(&stage.name, files)]);
         }
 
-        let commits = parts.into_iter().zip(1..).map(|(files, number)| Commit {
-            subject: part_subject(&stage.name, number),
-            files,
-        });
+        let commits = parts
+            .into_iter()
+            .zip(1..)
+            .map(|(files, number)| Commit::new(&part_subject(&stage.name, number), files));
         Ok(commits.collect())
     }
 
@@ -84,7 +99,7 @@ impl Reference<'_> {
                     "expected a commit with the subject \"{name}\", found \"{}\"; the repository \
                      needs one commit for the starter and then one for each stage, or \
                      \"STAGE part 1\", \"STAGE part 2\" and so on",
-                    next.subject
+                    next.subject()
                 );
             };
 
@@ -93,7 +108,7 @@ impl Reference<'_> {
             remaining = later;
         }
         if let Some(extra) = remaining.first() {
-            bail!("the commit \"{}\" follows the last stage", extra.subject);
+            bail!("the commit \"{}\" follows the last stage", extra.subject());
         }
 
         let revisions: Vec<_> = commits.into_iter().map(|commit| commit.files).collect();
@@ -114,8 +129,8 @@ impl Reference<'_> {
 
         for stage in &self.stages {
             // A side stage without a commit keeps its diff, which doesn't depend on the other files.
-            let subjects = [stage.name.clone(), part_subject(&stage.name, 1)];
-            let has_commit = commits.iter().any(|it| subjects.contains(&it.subject));
+            let subjects = [stage.name.as_str(), &part_subject(&stage.name, 1)];
+            let has_commit = commits.iter().any(|it| subjects.contains(&it.subject()));
             if !stage.is_side_stage() || has_commit {
                 targets.push((&stage.name, Course::changes_path(stage, self.language)));
             }
@@ -175,13 +190,13 @@ pub(crate) fn part_subject(stage: &str, number: usize) -> String {
 
 /// Returns how many commits at the start of `commits` belong to the stage with this name.
 fn count_commits(name: &str, commits: &[Commit]) -> usize {
-    if commits.first().is_some_and(|first| first.subject == name) {
+    if commits.first().is_some_and(|first| first.subject() == name) {
         return 1;
     }
 
     let numbered = commits.iter().zip(1..);
     numbered
-        .take_while(|(commit, number)| commit.subject == part_subject(name, *number))
+        .take_while(|(commit, number)| commit.subject() == part_subject(name, *number))
         .count()
 }
 
@@ -200,7 +215,7 @@ fn changes<'f>(
     let changes_something = diffs.iter().any(|diff| !diff.is_empty());
     ensure!(changes_something, "the commit \"{name}\" changes nothing");
 
-    if commits[0].subject == name {
+    if commits[0].subject() == name {
         return Ok(diffs.concat());
     }
     Ok(series::join(&diffs))
@@ -208,13 +223,24 @@ fn changes<'f>(
 
 /// Returns the commits of the repository in `dir`, oldest first.
 fn read_commits(dir: &Path) -> anyhow::Result<Vec<Commit>> {
-    let log = String::from_utf8(git::run(dir, &["log", "--reverse", "--format=%H %s"])?)?;
+    // The later commits would seem to be missing.
+    ensure!(
+        !dir.join(".git/rebase-merge").exists(),
+        "a rebase is in progress in {}; finish it with `git rebase --continue`, and run this \
+         command again",
+        dir.display()
+    );
+
+    let log = git::run(dir, &["log", "-z", "--reverse", "--format=%H%n%an%n%B"])?;
 
     let mut blobs = Blobs::new();
     let mut commits = Vec::new();
-    for (hash, subject) in log.lines().filter_map(|line| line.split_once(' ')) {
+    for entry in String::from_utf8(log)?.split_terminator('\0') {
+        let mut fields = entry.splitn(3, '\n').map(str::trim);
+        let hash = fields.next().unwrap_or_default();
         commits.push(Commit {
-            subject: subject.into(),
+            author: fields.next().unwrap_or_default().into(),
+            message: fields.next().unwrap_or_default().into(),
             files: files_of(dir, hash, &mut blobs)?,
         });
     }

@@ -5,14 +5,13 @@ use std::path::Path;
 
 use anyhow::{Context as _, bail, ensure};
 use backlings_base::fs_util::save;
-use backlings_base::supervise::git;
 use backlings_course::project::history::{Change, History};
 use backlings_course::project::patch;
 use backlings_course::{Course, Exercise, Language};
 
-use super::{AUTHOR, Blobs, commit, files_of, init};
+use super::{AUTHOR, Commit, commit, init, read_commits};
 
-const BASE: &str = "base";
+pub(super) const BASE: &str = "base";
 const PLANTED: &str = "planted";
 const FIX: &str = "fix";
 
@@ -23,19 +22,40 @@ pub fn check_out(
     language: Language,
     dir: &Path,
 ) -> anyhow::Result<()> {
-    let mut files = course.ticket_base(ticket, language)?;
+    create(dir, &commits(course, ticket, language)?)
+}
+
+pub(super) fn create(dir: &Path, commits: &[Commit]) -> anyhow::Result<()> {
     init(dir)?;
-    commit(dir, AUTHOR, BASE, &files)?;
+    for each in commits {
+        commit(dir, &each.author, &each.message, &each.files)?;
+    }
+    Ok(())
+}
+
+/// Returns the commits that the course has for a ticket, oldest first.
+pub(super) fn commits(
+    course: &Course,
+    ticket: &Exercise,
+    language: Language,
+) -> anyhow::Result<Vec<Commit>> {
+    let mut files = course.ticket_base(ticket, language)?;
+    let mut commits = vec![Commit::new(BASE, files.clone())];
     if !course.has_reference(ticket, language) {
-        return Ok(());
+        return Ok(commits);
     }
 
     let mut add = |author: &str, message: &str, diff: &str| {
         patch::apply(diff, &mut files).with_context(|| {
             let subject = message.lines().next().unwrap_or_default();
-            format!("{} ends before the commit \"{subject}\"", dir.display())
+            format!("cannot create the commit \"{subject}\" of {}", ticket.name)
         })?;
-        commit(dir, author, message, &files)
+        commits.push(Commit {
+            author: author.into(),
+            message: message.into(),
+            files: files.clone(),
+        });
+        anyhow::Ok(())
     };
 
     let history = course.history(ticket, language)?;
@@ -45,7 +65,8 @@ pub fn check_out(
     for change in &history.commits {
         add(&change.author, &change.message, &change.diff)?;
     }
-    add(AUTHOR, FIX, &course.changes(ticket, language)?)
+    add(AUTHOR, FIX, &course.changes(ticket, language)?)?;
+    Ok(commits)
 }
 
 /// Writes the diffs of the repository in `dir` to the course in `course_dir`.
@@ -55,18 +76,26 @@ pub fn write(
     dir: &Path,
     course_dir: &Path,
 ) -> anyhow::Result<()> {
-    let mut commits = changes(dir)?;
+    save_commits(ticket, language, &read_commits(dir)?, course_dir)
+}
+
+pub(super) fn save_commits(
+    ticket: &Exercise,
+    language: Language,
+    commits: &[Commit],
+    course_dir: &Path,
+) -> anyhow::Result<()> {
+    let mut changes = changes(commits)?;
     let starts_with_base = commits.first().is_some_and(|commit| commit.message == BASE);
-    let last_commit = commits.pop();
-    let fix = match last_commit {
-        Some(commit) if starts_with_base && commit.message == FIX => commit,
+    let fix = match changes.pop() {
+        Some(change) if starts_with_base && change.message == FIX => change,
         _ => bail!(
             "the first commit's message must be \"{BASE}\", and the last one's must be \"{FIX}\""
         ),
     };
 
     // The history is what lies between the base and the fix, and may start with a planted change.
-    let mut middle_commits = commits.into_iter().skip(1).peekable();
+    let mut middle_commits = changes.into_iter().peekable();
     let planted_commit = middle_commits.next_if(|commit| commit.message == PLANTED);
     let history = History {
         planted: planted_commit.map(|commit| commit.diff),
@@ -83,28 +112,18 @@ pub fn write(
     )
 }
 
-/// Returns the commits of the repository in `dir`, oldest first, each with its diff.
-fn changes(dir: &Path) -> anyhow::Result<Vec<Change>> {
-    let log = git::run(dir, &["log", "-z", "--reverse", "--format=%H%n%an%n%B"])?;
-
-    let mut blobs = Blobs::new();
-    let mut before = Vec::new();
+/// Returns the change that each commit after the first makes.
+fn changes(commits: &[Commit]) -> anyhow::Result<Vec<Change>> {
     let mut changes = Vec::new();
-    for entry in String::from_utf8(log)?.split_terminator('\0') {
-        let mut fields = entry.splitn(3, '\n').map(|field| field.trim().to_string());
-        let hash = fields.next().unwrap_or_default();
-        let author = fields.next().unwrap_or_default();
-        let message = fields.next().unwrap_or_default();
-
-        let after = files_of(dir, &hash, &mut blobs)?;
-        let diff = patch::diff(&before, &after);
+    for (parent, commit) in commits.iter().zip(commits.iter().skip(1)) {
+        let message = commit.message.clone();
+        let diff = patch::diff(&parent.files, &commit.files);
         ensure!(!diff.is_empty(), "the commit \"{message}\" changes nothing");
         changes.push(Change {
-            author,
+            author: commit.author.clone(),
             message,
             diff,
         });
-        before = after;
     }
     Ok(changes)
 }

@@ -152,6 +152,6 @@ pub(crate) fn text_of(file: &File) -> String {
 }
 
 /// Returns the unified diff of one file, or an empty string if it is unchanged.
-pub(crate) fn unified_diff(old: &File, new: &File) -> String {
+fn unified_diff(old: &File, new: &File) -> String {
     patch::diff(std::slice::from_ref(old), std::slice::from_ref(new))
 }
