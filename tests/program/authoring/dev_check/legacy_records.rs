@@ -100,6 +100,25 @@ fn a_record_of_release_0_14_is_current_until_the_exercise_changes() {
 }
 
 #[test]
+fn only_a_current_record_is_converted_without_judging() {
+    let course = Course::new(&[("one", exercise("one"))]);
+    course.write(NEW_FILE, RECORD_OF_0_14);
+    let convert = || course.check(&["--format", "json", "--records", "--write"]);
+    let comment = ("use super::*;", "// A note.\nuse super::*;");
+
+    course.change("one", "tests.rs", comment.0, comment.1);
+    assert_eq!(convert().code, Some(1));
+    let record = fs::read_to_string(course.path(NEW_FILE)).unwrap();
+    assert_eq!(record, RECORD_OF_0_14);
+
+    course.change("one", "tests.rs", comment.1, comment.0);
+    assert_eq!(convert().exercise("one")["judged_versions"], 0);
+
+    course.change("one", "tests.rs", comment.0, comment.1);
+    assert_is_converted(&course);
+}
+
+#[test]
 #[ignore = "slow tier"]
 fn slow_a_record_of_release_0_14_is_compared_with_the_outcomes_and_converted() {
     let course = Course::new(&[("one", exercise("one"))]);

@@ -109,6 +109,14 @@ fn slow_a_record_is_outdated_only_if_the_exercise_itself_changes() {
     let course = verified_course();
     course.change("one", "exercise.toml", "Look at what", "Look again at what");
     course.change("one", "solution/wrong/same.diff", "why: a", "why: so a");
+    course.change("one", "one.rs", "/// Twice", "/// Two times");
+    course.change("one", "tests.rs", "(0), 0", "( /* none */ 0 ), 0");
+    course.change(
+        "one",
+        "solution/wrong/plus_two.diff",
+        "+ 2",
+        "+ 2 // Wrong.",
+    );
     assert_eq!(record_findings(&course), "");
 
     for (path, from, to) in [
