@@ -40,8 +40,8 @@
 # kubectl apply -f manifests.yaml
 # kubectl wait --for=condition=Available deployment/shop --timeout=120s
 # kubectl port-forward service/shop 8080:80
-# curl http://localhost:8080/          # in a second terminal
 # ```
+# Then run `curl http://localhost:8080/` in a second terminal.
 
 # TODO step 1: write the ConfigMap, and delete this line
 
