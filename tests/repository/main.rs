@@ -32,6 +32,7 @@ mod reference;
 mod respd;
 #[cfg(unix)]
 mod samples;
+mod shown_commands;
 mod skills;
 #[cfg(unix)]
 #[path = "../support/skip.rs"]

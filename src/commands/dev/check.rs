@@ -134,7 +134,7 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
         scope: scope.clone(),
         jobs: jobs(options.jobs),
         agree: options.agree || (is_thorough && !skips_comparison),
-        names: options.names || check::checks_shadowing_by_default(&course),
+        names: options.names || check::is_official(&course),
         write: options.write,
     };
     let checker = Checker {

@@ -8,7 +8,7 @@ use backlings_base::logging::LogError;
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Language, names};
 use backlings_dev::check::{
-    Checked, Checker, Options as CheckOptions, Report, Rule, Scope, checks_shadowing_by_default,
+    Checked, Checker, Options as CheckOptions, Report, Rule, Scope, is_official,
 };
 use backlings_dev::scaffold::wrong_answer::Draft;
 use backlings_study::labs;
@@ -141,7 +141,7 @@ fn check(
         scope: Scope::Changed,
         jobs: jobs(None),
         agree: false,
-        names: checks_shadowing_by_default(course),
+        names: is_official(course),
         write,
     };
     let checker = Checker {

@@ -77,6 +77,27 @@ impl Script {
         self.ends_with_backslash || !self.open.is_empty()
     }
 
+    /// Returns a line's code with `_` for each byte that is quoted or escaped, and its comment.
+    pub fn mask_quotes<'l>(&mut self, line: &'l str) -> (String, &'l str) {
+        let (breaks, comment) = self.scan(line);
+        let is_bare = |at| {
+            breaks
+                .iter()
+                .any(|it| it.at == at && it.quoting == Quoting::Bare)
+        };
+
+        let mut masked = String::new();
+        for (at, character) in line[..line.len() - comment.len()].char_indices() {
+            // There is never a break after a `$`.
+            if is_bare(at) || masked.ends_with('$') {
+                masked.push(character);
+            } else {
+                masked += &"_".repeat(character.len_utf8());
+            }
+        }
+        (masked, comment)
+    }
+
     /// Implements [`Script::fold`]. `wrap_comment` receives the comment and the prefix of its rows.
     pub(super) fn fold_with(
         &mut self,

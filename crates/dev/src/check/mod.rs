@@ -23,11 +23,11 @@ mod write;
 pub use cache::full_run::last_full_run;
 pub use cache::local::LocalCache;
 pub use finding::{Finding, Rule};
+pub use lint::commands::check_commands;
 pub use options::{Options, Scope};
 pub use parts::check_parts;
 pub use report::{Checked, Report};
 pub use select::{default_seed, languages, select};
-pub use verify::shadowing::enabled_by_default as checks_shadowing_by_default;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -44,6 +44,11 @@ use backlings_course::causes::OTHER_FIX;
 use backlings_course::project::ticket::UNTESTED_FIX;
 use backlings_course::{BrokenExercise, Course, Exercise, ExpectedFailure};
 use backlings_judge::{Judge, Verdict, unavailable};
+
+/// Returns whether `course` is the official one, which has to follow more rules than `house_rules`.
+pub fn is_official(course: &Course) -> bool {
+    course.name() == "backlings"
+}
 
 /// A progress bar update.
 #[derive(Clone, Debug, PartialEq, Eq)]

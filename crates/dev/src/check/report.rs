@@ -9,13 +9,13 @@ use backlings_course::{
 };
 use serde::Serialize;
 
-use super::Checker;
 use super::exercise_check::ExerciseCheck;
 use super::finding::{Finding, Rule};
-use super::lint::{figures, layout, metadata, prose, terms};
+use super::lint::{commands, figures, layout, metadata, prose, terms};
 use super::options::Scope;
 use super::record::Status;
 use super::target::TargetKind;
+use super::{Checker, is_official};
 
 /// The result of `dev check`.
 #[derive(Debug)]
@@ -121,6 +121,9 @@ impl Checker<'_> {
             if is_whole_course || has_checked_exercise {
                 findings.extend(layout::topic(self.course, topic));
                 findings.extend(figures::topic(self.course, topic));
+                if is_official(self.course) {
+                    findings.extend(commands::topic(self.course, topic));
+                }
             }
         }
 

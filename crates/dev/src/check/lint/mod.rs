@@ -1,5 +1,6 @@
 //! The `dev check` rules that only read files and don't need a compiler.
 
+pub(crate) mod commands;
 pub(crate) mod figures;
 pub(crate) mod imports;
 mod incident;

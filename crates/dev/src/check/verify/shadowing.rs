@@ -8,7 +8,7 @@ use std::collections::HashSet;
 
 use backlings_base::syntax::Syntax;
 use backlings_base::text::is_word_break;
-use backlings_course::{Course, Exercise, File};
+use backlings_course::{Exercise, File};
 
 /// The names of the prelude's types, traits, variants and functions.
 const PRELUDE_NAMES: [&str; 38] = [
@@ -51,11 +51,6 @@ const PRELUDE_NAMES: [&str; 38] = [
     "Vec",
     "drop",
 ];
-
-/// Returns whether this check is on by default, which is true only for the official course.
-pub fn enabled_by_default(course: &Course) -> bool {
-    course.name() == "backlings"
-}
 
 /// Returns the solution with a struct appended for each prelude name that it doesn't use. Returns
 /// `None` if `tests.rs` is not a submodule of the learner's file.
