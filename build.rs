@@ -14,6 +14,8 @@ const TOP_LEVEL_FILES: [&str; 3] = ["info.toml", "LICENSE-APACHE", "LICENSE-MIT"
 /// The list that `backlings_base::file_manager` uses. A package doesn't have it, and doesn't need it
 /// because `cargo package` leaves out what `.gitignore` names.
 const FILE_MANAGER_PATTERNS: &str = "crates/base/src/file_manager.txt";
+/// Generated copies of the projects' references, which are only for the repository's readers.
+const FINISHED_PROJECTS: &str = "solutions/projects";
 const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 
 fn main() {
@@ -46,15 +48,13 @@ fn course_files(root: &Path) -> Vec<(String, PathBuf)> {
         println!("cargo:rerun-if-changed={file}");
         files.push((file.to_string(), root.join(file)));
     }
-    for (course_dir, source_dir) in [
-        ("course", "course"),
-        ("exercises", exercises),
-        ("solutions", "solutions"),
-        ("kit", kit),
-    ] {
+    for (course_dir, source_dir) in [("course", "course"), ("exercises", exercises), ("kit", kit)] {
         println!("cargo:rerun-if-changed={source_dir}");
         walk(&root.join(source_dir), course_dir, &mut files);
     }
+
+    walk(&root.join("solutions"), "solutions", &mut files);
+    watch_solutions(root);
 
     files.retain(|(name, _)| !is_repository_page(name));
     if let Ok(patterns) = fs::read_to_string(root.join(FILE_MANAGER_PATTERNS)) {
@@ -65,6 +65,18 @@ fn course_files(root: &Path) -> Vec<(String, PathBuf)> {
 
     files.sort();
     files
+}
+
+/// Cargo watches a directory recursively, so this names every entry of `solutions` apart from the
+/// finished projects. It notices a new topic through `info.toml` and `exercises`.
+fn watch_solutions(root: &Path) {
+    for entry in fs::read_dir(root.join("solutions")).expect("`solutions` should be readable") {
+        let entry = entry.expect("directory entries should be readable");
+        let path = format!("solutions/{}", entry.file_name().display());
+        if path != FINISHED_PROJECTS {
+            println!("cargo:rerun-if-changed={path}");
+        }
+    }
 }
 
 /// Writes the files' names and contents, their index and the code that embeds both to `OUT_DIR`.
@@ -155,12 +167,11 @@ fn walk(dir: &Path, course_dir: &str, files: &mut Vec<(String, PathBuf)>) {
             PACKAGED_MANIFEST => "Cargo.toml",
             name => name,
         };
-        if path.is_dir() {
-            if name != "target" && !name.starts_with('.') {
-                walk(&path, &format!("{course_dir}/{name}"), files);
-            }
-        } else {
-            files.push((format!("{course_dir}/{name}"), path));
+        let course_path = format!("{course_dir}/{name}");
+        if !path.is_dir() {
+            files.push((course_path, path));
+        } else if name != "target" && !name.starts_with('.') && course_path != FINISHED_PROJECTS {
+            walk(&path, &course_path, files);
         }
     }
 }

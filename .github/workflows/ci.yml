@@ -150,7 +150,7 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
-      - run: docker build finished-projects/conduit/go
+      - run: docker build solutions/projects/conduit/go
 
   # One job couldn't finish within GitHub's limit of six hours. The shards rely on the runner image for Chromium and
   # a kernel with Landlock (Linux 6.12 or newer).

@@ -4,7 +4,7 @@ use backlings::course::Course;
 use backlings_base::file_manager;
 use backlings_course::Bundle;
 
-use super::{COURSE_DIRS, root};
+use super::{COURSE_DIRS, FINISHED_PROJECTS, root};
 
 fn embedded() -> Bundle {
     Course::official().unwrap().bundle().clone()
@@ -26,6 +26,7 @@ fn embedded_course_matches_the_source_directory() {
     let (bundle, folder) = (embedded(), Bundle::folder(root()).unwrap());
     for part in COURSE_DIRS {
         let mut there = folder.list(part).unwrap();
+        there.retain(|path| !path.starts_with(FINISHED_PROJECTS));
         if part != "kit" {
             // The pages at the top of these directories are only for the repository's readers.
             there.retain(|path| !path.ends_with(".md") || path.matches('/').count() > 1);

@@ -50,6 +50,8 @@ use std::process::{Command, Output};
 use backlings_base::file_manager;
 
 const COURSE_DIRS: [&str; 4] = ["course", "exercises", "solutions", "kit"];
+/// These files are only for the repository's readers, so they are neither embedded nor packaged.
+const FINISHED_PROJECTS: &str = "solutions/projects/";
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -79,6 +81,7 @@ fn course_files() -> BTreeSet<String> {
     for part in COURSE_DIRS {
         files(part, &mut course);
     }
+    course.retain(|path| !path.starts_with(FINISHED_PROJECTS));
     assert!(course.len() > 1000, "only {} files found", course.len());
     course
 }

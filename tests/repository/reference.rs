@@ -1,4 +1,4 @@
-//! Keeps the source trees in `finished-projects` equal to what the stages' diffs produce.
+//! Keeps the source trees in `solutions/projects` equal to what the stages' diffs produce.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::{env, fs};
@@ -31,7 +31,7 @@ fn expected_files() -> BTreeMap<String, Vec<u8>> {
             for file in course.reference_after(last.unwrap(), language).unwrap() {
                 let name = stored_name(&file.name);
                 let path = format!(
-                    "finished-projects/{}/{}/{name}",
+                    "solutions/projects/{}/{}/{name}",
                     project.name,
                     language.name()
                 );
@@ -45,10 +45,10 @@ fn expected_files() -> BTreeMap<String, Vec<u8>> {
 #[test]
 fn the_reference_trees_match_the_stages() {
     let expected = expected_files();
-    assert!(expected.contains_key("finished-projects/conduit/rust/manifest.toml"));
+    assert!(expected.contains_key("solutions/projects/conduit/rust/manifest.toml"));
     let mut paths: BTreeSet<String> = expected.keys().cloned().collect();
-    files("finished-projects", &mut paths);
-    paths.remove("finished-projects/README.md");
+    files("solutions/projects", &mut paths);
+    paths.remove("solutions/projects/README.md");
     paths.retain(|path| fs::read(root().join(path)).ok().as_ref() != expected.get(path));
 
     if env::var_os(UPDATE).is_none() {

@@ -31,7 +31,7 @@ def build(language: str) -> list[str]:
     """Builds a copy of a reference, and returns its start command."""
     project = TARGET / language
     shutil.rmtree(project, ignore_errors=True)
-    shutil.copytree(ROOT / "finished-projects/raftkv" / language, project)
+    shutil.copytree(ROOT / "solutions/projects/raftkv" / language, project)
     if language == "python":
         return [sys.executable, str(project / "main.py")]
     if language == "go":

@@ -17,7 +17,7 @@ from functools import cache
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-REFERENCES = HERE.parents[1] / "finished-projects"
+REFERENCES = HERE.parents[1] / "solutions/projects"
 CLIENTS = ("ioredis@6.2.0", "redis@6.4.0")
 TIMEOUT_SECONDS = 60
 MAX_FILES = 32

@@ -130,15 +130,15 @@ DEEP_TESTS = (
     DeepTest("deep_orders_references", uses=("kit/ordersbed/*",)),
     DeepTest(
         "deep_raft",
-        owns=("kit/raftbed/*", "finished-projects/raftkv/*", "tools/checks/raft_*"),
+        owns=("kit/raftbed/*", "solutions/projects/raftkv/*", "tools/checks/raft_*"),
         uses=("*/variants/raftkv_*",),
     ),
     DeepTest(
         "deep_reference_servers",
         owns=(
-            "finished-projects/chat/*",
-            "finished-projects/httpd/*",
-            "finished-projects/respd/*",
+            "solutions/projects/chat/*",
+            "solutions/projects/httpd/*",
+            "solutions/projects/respd/*",
             "tools/checks/reference_servers.py",
             "tools/checks/redis_clients.mjs",
         ),
@@ -186,7 +186,7 @@ DEEP_TESTS = (
     DeepTest("deep_from_scratch", runs_in_ci=False),
     DeepTest(
         "deep_parcels",
-        owns=("finished-projects/parcels/*", "tests/repository/parcels/*"),
+        owns=("solutions/projects/parcels/*", "tests/repository/parcels/*"),
         uses=("kit/kafkabed/*", "kit/parcels-api/*"),
         runs_in_ci=False,
     ),

@@ -29,6 +29,10 @@ pub struct SourceClone {
 }
 
 impl SourceClone {
+    /// Generated copies of the projects' references. They are for the repository's readers, and
+    /// aren't part of the course.
+    pub const FINISHED_PROJECTS: &str = "solutions/projects/";
+
     /// Returns whether `dir` is the root of a clone.
     pub fn is_at(dir: &Path) -> bool {
         let manifest = || fs::read_to_string(dir.join("Cargo.toml")).unwrap_or_default();
@@ -48,7 +52,8 @@ impl SourceClone {
         let changes = status.map(|status| {
             let status = String::from_utf8_lossy(&status);
             let paths = status.split('\0').filter_map(|entry| entry.get(3..));
-            paths.map(String::from).collect()
+            let in_course = paths.filter(|path| !path.starts_with(Self::FINISHED_PROJECTS));
+            in_course.map(String::from).collect()
         });
         Self { dir, changes }
     }

@@ -184,12 +184,14 @@ fn slow_unlisted_directories_and_missing_chapters_are_reported() {
     let course = Course::new(&[("one", exercise("one"))]);
     course.write("exercises/01_numbers/left_over/tests.rs", "");
     course.write("solutions/02_other/x/after.md", "");
+    course.write("solutions/projects/chat/main.py", "");
     std::fs::remove_file(course.path("exercises/01_numbers/README.md")).unwrap();
     let checked = course.check(&["--format", "json", "--no-agree", "--write"]);
     let found = format_findings(&checked.json["track"]);
     let begins = |start: &str| found.iter().filter(|each| each.starts_with(start)).count();
-    assert_eq!(found.len(), 3, "{found:#?}");
+    assert_eq!(found.len(), 4, "{found:#?}");
     assert_eq!(begins("files exercises/01_numbers/left_over "), 1);
+    assert_eq!(begins("files solutions/projects/chat "), 1);
     assert_eq!(begins("files solutions/02_other/x "), 1);
     assert_eq!(begins("files exercises/01_numbers/README.md "), 1);
 }
