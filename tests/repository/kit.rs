@@ -1,15 +1,17 @@
 //! Tests the kit crates that have registry dependencies. They aren't members of this workspace, so
 //! they are built with the target directory and settings of `dev check`.
 
-use std::fs;
+use std::collections::BTreeSet;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Stdio};
+use std::{env, fs};
 
 use backlings::judge::{Toolchain, group_env};
 
 use super::{root, run, succeed};
 
-/// Returns a `cargo test` command that reuses the crates that `dev check` has built.
+/// Returns a `cargo test` command that reuses the crates that `dev check` has built. On Unix, it
+/// also lints every kit crate that it compiles.
 pub(super) fn cargo_test(toolchain: &Toolchain) -> Command {
     let mut cargo = Command::new(&toolchain.cargo);
     cargo.args(["test", "--locked", "--target", &toolchain.host]);
@@ -19,16 +21,29 @@ pub(super) fn cargo_test(toolchain: &Toolchain) -> Command {
             None => cargo.env_remove(name),
         };
     }
+
+    // `cargo clippy` lints only workspace members, so use a wrapper instead.
+    if cfg!(unix) {
+        let clippy = toolchain.clippy.as_ref().expect("install Clippy");
+        cargo.env("RUSTC_WRAPPER", root().join("tools/ci/clippy-wrapper.sh"));
+        cargo.env("KIT_DIR", root().join("kit").canonicalize().unwrap());
+        cargo.env("CLIPPY_DRIVER", clippy);
+        cargo.env("CLIPPY_ARGS", "-Dwarnings");
+    }
+
     cargo.current_dir(root().join("kit/groups"));
     cargo
 }
 
-#[test]
-#[ignore = "deep tier"]
-fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
+/// Returns the crates in `BACKLINGS_KIT_CRATES`, which are separated by commas, or else all of them.
+fn selected_crates() -> BTreeSet<String> {
+    if let Ok(names) = env::var("BACKLINGS_KIT_CRATES") {
+        return names.split(',').map(String::from).collect();
+    }
+
     let manifest: toml::Table = include_str!("../../Cargo.toml").parse().unwrap();
     let members = manifest["workspace"]["members"].as_array().unwrap();
-    let mut crates: Vec<String> = fs::read_dir(root().join("kit"))
+    let crates: BTreeSet<String> = fs::read_dir(root().join("kit"))
         .unwrap()
         .map(Result::unwrap)
         .filter(|entry| entry.path().join("Cargo.toml").is_file())
@@ -36,27 +51,35 @@ fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
         .filter(|name| name != "book" && name != "groups")
         .filter(|name| !members.contains(&format!("kit/{name}").into()))
         .collect();
-    crates.sort_unstable();
-    assert!(crates.contains(&"webcall".into()), "{crates:?}");
+    assert!(crates.contains("webcall"), "{crates:?}");
+    crates
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
     let toolchain = Toolchain::find(root()).unwrap();
-    let mut cargo = cargo_test(&toolchain);
-    cargo.arg("--message-format=json-render-diagnostics");
-    // `cargo clippy` lints only workspace members, so use a wrapper instead.
+    let crates = selected_crates();
+    let command = || {
+        let mut cargo = cargo_test(&toolchain);
+        cargo.args(crates.iter().map(|name| format!("--package={name}")));
+        // This takes minutes, so show the progress.
+        cargo.stderr(Stdio::inherit());
+        cargo
+    };
+
+    let mut build = command();
+    build.args(["--no-run", "--message-format=json-render-diagnostics"]);
+    let messages = String::from_utf8(succeed(&mut build).stdout).unwrap();
     if cfg!(unix) {
-        cargo.env("RUSTC_WRAPPER", root().join("tools/ci/clippy-wrapper.sh"));
-        cargo.env("CLIPPY_DRIVER", toolchain.clippy.unwrap());
-        cargo.env("CLIPPY_ARGS", "-Dwarnings");
+        let linted: BTreeSet<String> = messages.lines().filter_map(linted).collect();
+        let missed = Vec::from_iter(crates.difference(&linted));
+        assert!(missed.is_empty(), "clippy didn't check {missed:?}");
     }
-    for name in &crates {
-        cargo.args(["--package", name]);
-    }
-    let tested = succeed(&mut cargo);
-    if cfg!(unix) {
-        let stdout = String::from_utf8(tested.stdout).unwrap();
-        let mut linted: Vec<String> = stdout.lines().filter_map(linted).collect();
-        linted.sort();
-        assert_eq!(linted, crates, "the libraries that clippy checked");
-    }
+
+    let mut test = command();
+    test.args(["--no-fail-fast", "--", "--quiet"]);
+    succeed(test.stdout(Stdio::inherit()));
 }
 
 /// The book's crate has a lock file of its own, so it isn't part of `kit/groups`.

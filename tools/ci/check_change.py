@@ -1,25 +1,28 @@
 """Chooses the deep checks for a change from the paths that it touches, and runs them."""
 
 import argparse
-import shlex
-import subprocess
 import sys
 import textwrap
-import time
+from dataclasses import replace
 
 from changes import find_change
 from commands import (
+    REGISTRY_KIT_TEST,
     Command,
     check_commands,
     deep_test_command,
+    install_go,
     install_programs,
-    install_servers_and_go,
+    install_servers,
     part_sample_commands,
+    registry_kit_command,
+    run_all,
 )
 from course import ROOT
 from deep_tests import PROGRAMS
 from ownership import find_candidates
 from plan import FALLBACK_LIMITS, LIMITS, Depth, ExerciseCheck, Plan, make_plan
+from unaffected import summarize, unaffected_steps
 
 DEPTH_LABELS = {Depth.SOLUTION: "(solution)", Depth.SAMPLE: "(sample)", Depth.ALL_ANSWERS: ""}
 
@@ -29,7 +32,7 @@ def choose(paths: list[str], is_complete: bool = True) -> Plan:
     return make_plan(find_candidates(paths, is_complete), limits)
 
 
-def describe(plan: Plan) -> str:
+def describe(plan: Plan, unaffected: list[str]) -> str:
     def label(check: ExerciseCheck) -> str:
         return f"{check}{DEPTH_LABELS[check.depth]}"
 
@@ -38,20 +41,23 @@ def describe(plan: Plan) -> str:
         "References": [label(check) for check in plan.references],
         "Sampled parts": [str(check) for check in plan.divided_stages],
         "Deep tests": [test.prefix for test in plan.deep_tests],
+        "Kit crates": [crate.removeprefix("kit/") for crate in plan.kit_crates],
         "Left out": plan.left_out,
+        "Skipped as unaffected": summarize(unaffected),
     }
     lines = [f"{title}: {' '.join(names) or 'none'}" for title, names in rows.items()]
-    return "\n".join(textwrap.fill(line, width=100, subsequent_indent="    ") for line in lines)
+    wrapper = textwrap.TextWrapper(width=100, subsequent_indent="    ", break_on_hyphens=False)
+    return "\n".join(map(wrapper.fill, lines))
 
 
 def narrow(plan: Plan, text: str) -> Plan:
     """Keeps the checks whose names contain `text`."""
-    return Plan(
+    return replace(
+        plan,
         exercises=[check for check in plan.exercises if text in str(check)],
         references=[check for check in plan.references if text in str(check)],
         divided_stages=[check for check in plan.divided_stages if text in str(check)],
         deep_tests=[test for test in plan.deep_tests if text in test.prefix],
-        left_out=plan.left_out,
     )
 
 
@@ -59,6 +65,10 @@ def commands_of(plan: Plan) -> list[Command]:
     commands = check_commands(plan.exercises) + check_commands(plan.references)
     commands += part_sample_commands(plan.divided_stages)
     for test in plan.deep_tests:
+        if test.prefix == REGISTRY_KIT_TEST:
+            commands.append(registry_kit_command(plan.kit_crates))
+            continue
+
         targets = sorted({function.target for function in test.functions()})
         if not targets:
             sys.exit(f"No test's name starts with {test.prefix}. Update tools/ci/deep_tests.py.")
@@ -66,21 +76,10 @@ def commands_of(plan: Plan) -> list[Command]:
     return commands
 
 
-def run_all(commands: list[Command]) -> list[Command]:
-    """Runs the commands, and returns those that failed."""
-    failed = []
-    for command in commands:
-        started = time.monotonic()
-        if subprocess.call(command, cwd=ROOT) != 0:
-            failed.append(command)
-        print(f"[{time.monotonic() - started:.0f} s] {shlex.join(command)}", flush=True)
-    return failed
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/run")
     parser.add_argument("base", nargs="?", default="", help="the commit to compare with")
-    parser.add_argument("--dry-run", action="store_true", help="only list the deep checks")
+    parser.add_argument("--dry-run", action="store_true", help="only show what was chosen")
     parser.add_argument(
         "--only",
         default="",
@@ -88,6 +87,7 @@ def main() -> int:
         help="only run the chosen deep checks whose names contain TEXT",
     )
     parser.add_argument("--print-base", action="store_true", help=argparse.SUPPRESS)
+    parser.add_argument("--print-unaffected", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
 
     change = find_change(ROOT, options.base)
@@ -95,10 +95,15 @@ def main() -> int:
         print(change.base)
         return 0
 
+    unaffected = unaffected_steps(change)
+    if options.print_unaffected:
+        print("\n".join(unaffected))
+        return 0
+
     if not change.is_complete:
         print("The base is unknown, so the deep checks cover the last commit and a fixed sample.")
     plan = choose(change.paths, change.is_complete)
-    print(describe(plan), flush=True)
+    print(describe(plan, unaffected), flush=True)
 
     plan = narrow(plan, options.only)
     commands = commands_of(plan)
@@ -107,13 +112,12 @@ def main() -> int:
     if options.dry_run or not commands:
         return 0
 
-    install_servers_and_go()
+    install_go()
+    if plan.may_need_servers:
+        install_servers()
     install_programs(PROGRAMS[it.prefix] for it in plan.deep_tests if it.prefix in PROGRAMS)
 
-    failed = run_all(commands)
-    for command in failed:
-        print(f"FAILED: {shlex.join(command)}", file=sys.stderr)
-    return 1 if failed else 0
+    return 0 if run_all(commands) else 1
 
 
 if __name__ == "__main__":

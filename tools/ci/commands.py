@@ -1,8 +1,11 @@
-"""Builds the commands that CI and the release checks run, and installs what they need."""
+"""Builds and runs the commands of CI and the release checks, and installs what they need."""
 
 import os
+import shlex
 import shutil
 import subprocess
+import sys
+import time
 from collections.abc import Iterable
 
 from course import ROOT, Exercise, Kind, Language
@@ -11,6 +14,7 @@ from plan import Depth, ExerciseCheck
 Command = tuple[str, ...]
 
 DEV_CHECK = ("cargo", "run", "--quiet", "--locked", "--", "dev", "check", "--repeat=1")
+REGISTRY_KIT_TEST = "deep_registry_kit"
 
 
 def deep_test_command(target: str, prefix: str) -> Command:
@@ -22,6 +26,13 @@ def reference_command(stages: Iterable[Exercise], language: Language) -> Command
     references = ",".join(f"{stage.name}:{language}" for stage in stages)
     test = deep_test_command("repository", "deep_references")
     return ("env", f"BACKLINGS_REFERENCES={references}", *test)
+
+
+def registry_kit_command(crates: Iterable[str]) -> Command:
+    """Returns the command that lints and tests kit crates outside the workspace."""
+    names = ",".join(crate.removeprefix("kit/") for crate in crates)
+    test = deep_test_command("repository", REGISTRY_KIT_TEST)
+    return ("env", f"BACKLINGS_KIT_CRATES={names}", *test)
 
 
 def name_filters(exercises: list[Exercise]) -> Command:
@@ -66,12 +77,29 @@ def part_sample_commands(checks: list[ExerciseCheck]) -> list[Command]:
     ]
 
 
-def install_servers_and_go() -> None:
-    """Installs the labs' servers and Go, and makes every later command use them."""
+def run_all(commands: list[Command]) -> bool:
+    """Runs every command, names those that failed, and returns whether all of them passed."""
+    failed = []
+    for command in commands:
+        started = time.monotonic()
+        if subprocess.call(command, cwd=ROOT) != 0:
+            failed.append(command)
+        print(f"[{time.monotonic() - started:.0f} s] {shlex.join(command)}", flush=True)
+
+    for command in failed:
+        print(f"FAILED: {shlex.join(command)}", file=sys.stderr)
+    return not failed
+
+
+def install_servers() -> None:
+    """Installs the labs' servers, and makes every later command use them."""
     servers = subprocess.check_output([ROOT / "tools/setup/lab-servers.sh"], text=True)
     os.environ["BACKLINGS_SERVER_PATH"] = servers.strip()
     os.environ["BACKLINGS_NO_SKIPS"] = "1"
 
+
+def install_go() -> None:
+    """Installs Go, and makes every later command use it."""
     go = subprocess.check_output([ROOT / "tools/setup/go.sh"], text=True)
     os.environ["PATH"] = go.strip() + os.pathsep + os.environ["PATH"]
 

@@ -1,4 +1,4 @@
-"""Finds the dependency groups that a file of the kit is compiled into."""
+"""Finds the kit's crates, and the dependency groups that a file of the kit is compiled into."""
 
 from functools import cache
 from pathlib import Path
@@ -44,8 +44,30 @@ def affected_groups(path: str) -> dict[str, set[str]]:
     return affected
 
 
-def registry_crates() -> list[str]:
-    """Returns the directories of the kit crates that only `kit/groups` builds and tests."""
+@cache
+def kit_crates() -> list[str]:
+    """Returns the directories of all of the kit's Rust crates."""
+    directories = [manifest.parent for manifest in ROOT.glob("kit/*/Cargo.toml")]
+    return sorted(f"kit/{directory.name}" for directory in directories if directory != GROUPS)
+
+
+@cache
+def workspace_crates() -> list[str]:
+    """Returns those that are members of the repository's workspace."""
     members = read_toml(ROOT / "Cargo.toml")["workspace"]["members"]
-    crates = {f"kit/{manifest.parent.name}" for manifest in ROOT.glob("kit/*/Cargo.toml")}
-    return sorted(crates - {*members, "kit/book"})
+    return [crate for crate in kit_crates() if crate in members]
+
+
+@cache
+def registry_crates() -> list[str]:
+    """Returns those that only `kit/groups` builds and tests."""
+    return [crate for crate in kit_crates() if crate not in (*workspace_crates(), "kit/book")]
+
+
+def affected_crates(paths: list[str]) -> list[str]:
+    """Returns the registry crates that contain one of the paths, or depend on a crate that does."""
+    return [
+        crate
+        for crate in registry_crates()
+        if any(path.startswith(source_directories(ROOT / crate)) for path in paths)
+    ]

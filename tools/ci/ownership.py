@@ -7,9 +7,10 @@ import fnmatch
 from collections.abc import Iterable, Iterator
 
 import course
+from commands import REGISTRY_KIT_TEST
 from course import Exercise, Kind, Language
 from deep_tests import CONDUIT_CHAPTERS, DEEP_TESTS, DeepTest
-from dependency_groups import affected_groups
+from dependency_groups import affected_crates, affected_groups, registry_crates
 from plan import Candidates, Depth, ExerciseCheck, Priority
 
 Candidate = tuple[Priority, ExerciseCheck]
@@ -65,6 +66,10 @@ def find_candidates(changed: Iterable[str], is_complete: bool = True) -> Candida
     paths = [path for path in changed if path in CONDUIT_CHAPTERS or not matches(path, NOT_JUDGED)]
 
     candidates = Candidates(deep_tests=deep_tests_for(paths))
+    if any(test.prefix == REGISTRY_KIT_TEST for test in candidates.deep_tests):
+        # If no crate has changed, the test itself has.
+        candidates.kit_crates = affected_crates(paths) or registry_crates()
+
     for path in paths:
         candidates.exercises += owners_of(path)
     candidates.exercises += group_samples(paths)

@@ -40,6 +40,13 @@ class ExerciseCheck:
         return self.exercise.needs_server or self.exercise.kind == Kind.INCIDENT
 
     @property
+    def may_need_servers(self) -> bool:
+        """The tests of any group except `core` may start a real tool through the kit."""
+        exercise = self.exercise
+        has_other_group = any(group != "core" for _, group in exercise.groups)
+        return exercise.needs_server or exercise.kind != Kind.CODE or has_other_group
+
+    @property
     def subject(self) -> tuple[str | None, Language]:
         """Identifies the code that it tests. A project's numbered stages share one reference."""
         if self.exercise.kind == Kind.STAGE and not self.exercise.is_side_stage:
@@ -53,6 +60,8 @@ class Candidates:
 
     exercises: list[tuple[Priority, ExerciseCheck]] = field(default_factory=list)
     deep_tests: list[DeepTest] = field(default_factory=list)
+    # The crates that `deep_registry_kit` lints and tests. No limit applies to them.
+    kit_crates: list[str] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
@@ -78,6 +87,12 @@ class Plan:
     divided_stages: list[ExerciseCheck]
     deep_tests: list[DeepTest]
     left_out: list[str]
+    kit_crates: list[str] = field(default_factory=list)
+
+    @property
+    def may_need_servers(self) -> bool:
+        checks = self.exercises + self.references + self.divided_stages
+        return bool(self.deep_tests) or any(check.may_need_servers for check in checks)
 
 
 def make_plan(candidates: Candidates, limits: Limits) -> Plan:
@@ -93,7 +108,9 @@ def make_plan(candidates: Candidates, limits: Limits) -> Plan:
     chosen = {str(check) for check in exercises + references}
     left_out = sorted({str(check) for _, check in candidates.exercises} - chosen)
     left_out += [test.prefix for test in candidates.deep_tests if test not in deep_tests]
-    return Plan(exercises, references, divided_stages(candidates, references), deep_tests, left_out)
+
+    stages = divided_stages(candidates, references)
+    return Plan(exercises, references, stages, deep_tests, left_out, candidates.kit_crates)
 
 
 def divided_stages(candidates: Candidates, references: list[ExerciseCheck]) -> list[ExerciseCheck]:

@@ -1,6 +1,6 @@
 """Runs the release checks on the current commit, skipping the steps that it has already passed.
 
-The results and logs are in target/release-checks/COMMIT.
+The results and logs are in target/release-checks.
 """
 
 import argparse
@@ -8,7 +8,7 @@ import os
 import signal
 import sys
 
-from commands import install_servers_and_go
+from commands import install_go, install_servers
 from course import ROOT, read_toml
 from release_results import Results, TreeChangedError
 from release_steps import Step, all_steps, release_steps, shard
@@ -80,7 +80,8 @@ def main() -> int:
     results = Results.of_head(ROOT)
     if not options.list:
         results.require_unchanged_tree()
-        install_servers_and_go()
+        install_servers()
+        install_go()
         # This makes `deep_nightly` build every dependency group instead of a few.
         os.environ["BACKLINGS_GROUPS"] = "all"
         run(results, steps, force=bool(options.prefix))

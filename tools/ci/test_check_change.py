@@ -9,10 +9,11 @@ import course
 import ownership
 from changes import git
 from check_change import choose, commands_of, describe, narrow
-from commands import DEV_CHECK
+from commands import DEV_CHECK, registry_kit_command
 from course import ROOT, Kind, Language
 from deep_tests import DEEP_TESTS, PROGRAMS, DeepTest, test_functions
-from plan import FALLBACK_LIMITS, Depth, Plan
+from dependency_groups import kit_crates, registry_crates
+from plan import FALLBACK_LIMITS, LIMITS, Depth, Plan
 
 TWO_SUM = "01_data_structures/two_sum"
 RESPD_STRINGS = "24_from_scratch/respd_strings"
@@ -41,6 +42,28 @@ class Exercises(unittest.TestCase):
         prose = ["README.md", "docs/go.md", "kit/README.md", f"solutions/{TWO_SUM}/after.md"]
         statement = f"exercises/{RESPD_STRINGS}/README.md"
         self.assertEqual(chosen(*prose, statement, f"solutions/{TWO_SUM}/verification.toml"), [])
+
+    def test_new_keys_in_every_record_do_not_displace_a_real_change(self):
+        records = fnmatch.filter(FILES, "*/verification.toml")
+        self.assertGreater(len(records), LIMITS.exercises)
+
+        change = f"exercises/{TWO_SUM}/tests.rs"
+        for is_complete in [True, False]:
+            self.assertEqual(choose([*records, change], is_complete), choose([change], is_complete))
+
+    def test_the_finished_projects_are_not_an_exercises_solutions(self):
+        plan = choose(fnmatch.filter(FILES, "solutions/projects/*"))
+        self.assertEqual(plan.exercises + plan.references, [])
+
+    def test_only_a_plain_exercise_is_judged_without_the_servers(self):
+        self.assertFalse(choose([f"exercises/{TWO_SUM}/exercise.toml"]).may_need_servers)
+        for path in [
+            "exercises/04_database_internals/pg_job_queue/tests.rs",
+            f"solutions/{RESPD_STRINGS}/go.diff",
+            "tests/repository/sql.rs",
+        ]:
+            with self.subTest(path):
+                self.assertTrue(choose([path]).may_need_servers)
 
     def test_a_conduit_chapter_only_has_its_samples_compiled(self):
         self.assertEqual(chosen("exercises/22_conduit/conduit_sqlite.md"), ["deep_samples"])
@@ -198,6 +221,22 @@ class SharedCode(unittest.TestCase):
         self.assertEqual(chosen("crates/ui/src/bar.rs"), ["deep_cross"])
 
 
+class KitCrates(unittest.TestCase):
+    def test_a_changed_crate_is_checked_with_its_dependents(self):
+        plan = choose(["kit/shellsim/src/lib.rs"])
+        crates = ["kit/buildsim", "kit/cisim", "kit/shellsim"]
+        self.assertIn(registry_kit_command(crates), commands_of(plan))
+
+    def test_no_limit_leaves_out_a_changed_crate(self):
+        paths = [f"{crate}/src/lib.rs" for crate in kit_crates()]
+        plan = choose([*paths, "crates/base/src/lib.rs", "kit/python/practice.py"])
+        self.assertLessEqual({"deep_registry_kit", "deep_book_crate"}, set(prefixes(plan)))
+        self.assertEqual(plan.kit_crates, registry_crates())
+
+    def test_a_change_to_the_linter_checks_every_crate(self):
+        self.assertEqual(choose(["tools/ci/clippy-wrapper.sh"]).kit_crates, registry_crates())
+
+
 class Limits(unittest.TestCase):
     def sizes(self, plan):
         return len(plan.exercises), len(plan.references), len(plan.deep_tests)
@@ -216,7 +255,7 @@ class Limits(unittest.TestCase):
 
         named = {name.split(":")[0] for name in names(checks) + prefixes(plan) + plan.left_out}
         self.assertEqual(named, {*course.exercises(), *(test.prefix for test in DEEP_TESTS)})
-        self.assertIn(plan.left_out[-1], describe(plan))
+        self.assertIn(plan.left_out[-1], describe(plan, []))
 
     def test_direct_owners_come_before_samples_of_shared_code(self):
         plan = choose(
