@@ -1,16 +1,32 @@
-"""Runs release steps on a commit, and keeps their results and logs so that a run can resume."""
+"""Runs release steps on a commit, and keeps their results and logs so that a run can resume.
 
+A result is stored under a hash of the files that its step may read, so it holds for every commit
+in which those files are the same.
+"""
+
+import hashlib
 import subprocess
 import time
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 
 from changes import git
+from ownership import matches
 from release_steps import Step
+from unaffected import MANUAL
 
 
 class TreeChangedError(Exception):
     """The working tree isn't the commit that is being checked."""
+
+
+def hash_files(root: Path, commit: str, ignored: tuple[str, ...]) -> str:
+    """Hashes the names, modes and contents of a commit's files, apart from the ignored ones."""
+    # Each entry is `MODE TYPE OBJECT`, a tab and the path.
+    entries = git(root, "ls-tree", "-r", "-z", commit).split("\0")
+    kept = [entry for entry in entries if not matches(entry.partition("\t")[2], ignored)]
+    return hashlib.sha256("\0".join(kept).encode()).hexdigest()[:16]
 
 
 @dataclass(frozen=True)
@@ -22,8 +38,17 @@ class Results:
     def of_head(cls, root: Path) -> "Results":
         return cls(root, git(root, "rev-parse", "HEAD"))
 
+    @cached_property
+    def hash_of_all_files(self) -> str:
+        return hash_files(self.root, self.commit, ignored=())
+
+    @cached_property
+    def hash_without_manual(self) -> str:
+        return hash_files(self.root, self.commit, ignored=MANUAL)
+
     def file(self, step: Step, extension: str) -> Path:
-        return self.root / "target/release-checks" / self.commit / f"{step.name}.{extension}"
+        inputs = self.hash_of_all_files if step.reads_manual else self.hash_without_manual
+        return self.root / "target/release-checks" / inputs / f"{step.name}.{extension}"
 
     def has_passed(self, step: Step) -> bool:
         return self.file(step, "passed").exists()

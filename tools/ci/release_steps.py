@@ -2,11 +2,12 @@
 
 import math
 import random
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import course
 from commands import (
     DEV_CHECK,
+    REGISTRY_KIT_TEST,
     Command,
     deep_test_command,
     name_filters,
@@ -17,7 +18,7 @@ from course import Exercise, Kind
 from deep_tests import test_functions
 
 # The deep tests that a release needs, because nothing else runs these crates' unit tests.
-KIT_TESTS = ("deep_registry_kit", "deep_book_crate")
+KIT_TESTS = (REGISTRY_KIT_TEST, "deep_book_crate")
 # A release samples one in this many of a topic's exercises, rounded up.
 SAMPLE_RATE = 10
 
@@ -28,31 +29,31 @@ class Step:
     command: Command
     # A shard runs without root privileges.
     needs_root: bool = False
+    # If this is false, a result survives a commit that changes only the manual or the changelog.
+    reads_manual: bool = True
 
 
 def release_steps(version: str) -> list[Step]:
     """Returns the steps that a release has to pass. The version selects the sample."""
     kit_tests = [step for step in deep_test_steps() if step.name.startswith(KIT_TESTS)]
-    return [
-        *program_steps(),
-        *kit_tests,
+    course_steps = without_manual(
         *solution_steps(),
         *reference_steps(),
         *sample_steps(version),
         *part_steps("sample_parts", f"--sample={version}"),
-    ]
+    )
+    return [*program_steps(), *kit_tests, *course_steps]
 
 
 def all_steps() -> list[Step]:
     """Returns the steps that check everything, without sampling."""
-    return [
-        *program_steps(),
+    course_steps = without_manual(
         script("lint_every_stage", "cargo build --locked && tools/ci/lint"),
         *all_answers_steps(),
         *reference_steps(),
         *part_steps("parts", "--force"),
-        *deep_test_steps(),
-    ]
+    )
+    return [*program_steps(), *course_steps, *deep_test_steps()]
 
 
 def shard(steps: list[Step], number: int, count: int) -> list[Step]:
@@ -62,6 +63,11 @@ def shard(steps: list[Step], number: int, count: int) -> list[Step]:
 
 def script(name: str, text: str) -> Step:
     return Step(name, ("sh", "-c", text))
+
+
+def without_manual(*steps: Step) -> list[Step]:
+    """Marks steps that read neither the manual nor the changelog."""
+    return [replace(step, reads_manual=False) for step in steps]
 
 
 def program_steps() -> list[Step]:
@@ -74,12 +80,14 @@ def program_steps() -> list[Step]:
         # With HEAD as the base, CI runs only the checks that every change gets.
         script("ci", ".ci/run HEAD"),
         script("oldest_rust", "tools/cross/with-rust.sh cargo test --locked --no-fail-fast"),
-        script("kit_api", "tools/ci/kit-api"),
         script("publish_dry_run", publish),
-        script("install_from_path", "tools/ci/install path"),
-        script("install_from_git", "tools/ci/install git"),
         script("install_from_package", "tools/ci/install package"),
-        script("wheel", wheel),
+        *without_manual(
+            script("install_from_path", "tools/ci/install path"),
+            script("install_from_git", "tools/ci/install git"),
+            script("wheel", wheel),
+            script("kit_api", "tools/ci/kit-api"),
+        ),
     ]
 
 
@@ -159,6 +167,7 @@ def deep_test_steps() -> list[Step]:
             function.name,
             deep_test_command(function.target, function.name),
             needs_root=function.name.startswith("deep_podman"),
+            reads_manual=not function.name.startswith(KIT_TESTS),
         )
         for function in test_functions()
     ]

@@ -13,7 +13,7 @@ import release
 from course import Kind
 from deep_tests import test_functions
 from release_results import Results, TreeChangedError
-from release_steps import all_steps, release_steps, script, shard
+from release_steps import all_steps, release_steps, script, shard, without_manual
 from temporary_repository import RepositoryTestCase
 
 READY = "You can tag this commit."
@@ -48,12 +48,26 @@ class ResultsByCommit(RepositoryTestCase):
 
     def test_a_new_commit_starts_over_and_the_old_one_keeps_its_results(self):
         self.ran()
-        self.commit("manual", "edited")
+        self.commit("other code", "edited")
         self.assertNotIn(READY, self.summary())
         self.assertEqual(self.ran(), ["build", "tests"])
 
         self.git("checkout", "HEAD^")
         self.assertEqual(self.ran(), [])
+
+    def test_a_commit_to_the_manual_repeats_only_the_steps_that_read_it(self):
+        steps = [*without_manual(BUILD), TESTS]
+        self.ran(steps)
+
+        (self.root / "docs").mkdir()
+        for name in ["CHANGELOG.md", "docs/new page.md"]:
+            self.commit(name, "edited")
+            self.assertNotIn(READY, self.summary(steps))
+            self.assertEqual(self.ran(steps), ["tests"])
+            self.assertIn(READY, self.summary(steps))
+
+        self.commit("chapter.md", "edited")
+        self.assertEqual(self.ran(steps), ["build", "tests"])
 
     def test_a_failure_does_not_stop_the_run_and_is_retried(self):
         self.commit("code", "bad")
@@ -124,6 +138,10 @@ class RealSteps(unittest.TestCase):
             "BACKLINGS_REFERENCES=chat_websocket:rust,chat_slow_clients:rust",
             steps["reference_chat_rust"],
         )
+
+    def test_only_the_test_suites_and_the_packages_read_the_manual(self):
+        readers = [step.name for step in release_steps("1.2.3") if step.reads_manual]
+        self.assertEqual(readers, ["ci", "oldest_rust", "publish_dry_run", "install_from_package"])
 
     def test_the_sample_rotates_with_the_version(self):
         versions = [commands(release_steps(f"1.{minor}.0")) for minor in range(10)]
