@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use backlings_base::exit::bail_usage;
 use backlings_base::paths;
-use backlings_course::Exercise;
+use backlings_course::{Exercise, LabServer};
 use backlings_judge::Sources;
 use backlings_ui::{Mark, Style, invocation, output};
 use backlings_workspace::export::{self, Project};
@@ -56,6 +56,13 @@ fn check_options(context: &Context, exercise: &Exercise, options: &Options) -> a
         bail_usage!(
             "a ticket can't be exported; its code is a Git repository in {}",
             paths::shown(exercise.code_dir())
+        );
+    }
+    if exercise.lab_server().is_some_and(LabServer::has_tools) {
+        bail_usage!(
+            "this lab can't be exported, because only backlings can set up the real tools for its \
+             tests; your files are in {}",
+            paths::shown(exercise.dir())
         );
     }
     if exercise.is_on_call() {

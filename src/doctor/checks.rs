@@ -21,11 +21,14 @@ use super::finding::{Finding, State};
 use crate::official;
 
 /// One server of each product.
-const LAB_SERVERS: [LabServer; 4] = [
+const LAB_SERVERS: [LabServer; 7] = [
     LabServer::Postgres,
     LabServer::Redis,
     LabServer::Rabbitmq,
     LabServer::Kafka,
+    LabServer::Kubernetes,
+    LabServer::Prometheus,
+    LabServer::Terraform,
 ];
 
 /// Checks the toolchain and the optional tools. The self-test needs a course. Outside a workspace,
@@ -148,6 +151,7 @@ fn lab_server(server: LabServer) -> Finding {
     Finding::of(server.product(), State::Optional, found).used_for(match server {
         LabServer::Redis => "the labs, the project and `run --real`",
         LabServer::Kafka => "a project's Kafka stages",
+        _ if server.has_tools() => "the labs",
         _ => "the labs and the project",
     })
 }

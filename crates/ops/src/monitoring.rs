@@ -6,26 +6,12 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use backlings_base::supervise::{Cancel, Launch};
-use backlings_judge::external::tool::{Tool, Version, tool};
+use backlings_judge::labs::prometheus::{ALERTMANAGER, PROMETHEUS};
 use backlings_judge::labs::{Script, find_program};
 use backlings_judge::{Judge, JudgeError};
 use serde_json::json;
 
 pub use backlings_judge::external::daemon::Daemon;
-
-const PROMETHEUS: Tool = tool(
-    &["prometheus"],
-    Version(2, 31, 0),
-    "Download it from https://prometheus.io/download/ and put it on your PATH, or run \
-     `brew install prometheus` or `apt install prometheus`.",
-);
-
-const ALERTMANAGER: Tool = tool(
-    &["alertmanager", "prometheus-alertmanager"],
-    Version(0, 23, 0),
-    "Download it from https://prometheus.io/download/ and put it on your PATH, or run \
-     `apt install prometheus-alertmanager`.",
-);
 
 const PROMETHEUS_SCRIPT: &str = r#"
 printf %s "$CONFIG" > config.json

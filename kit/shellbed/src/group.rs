@@ -1,6 +1,6 @@
 //! Process groups and their output.
 
-use std::io::Read;
+use std::io::{self, Read};
 use std::process::{Child, Command};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
@@ -14,6 +14,12 @@ const MAX_OUTPUT: usize = 1 << 20;
 /// A new process briefly has a copy of every thread's descriptors. A program that is still open for
 /// writing can't be executed, and `lsof` would list a socket twice, so those are opened under this lock.
 pub(crate) static SPAWNING: Mutex<()> = Mutex::new(());
+
+/// Starts a process at a moment when no other test is writing a program.
+pub fn spawn(command: &mut Command) -> io::Result<Child> {
+    let _spawning = lock(&SPAWNING);
+    command.spawn()
+}
 
 /// The leader of a process group. Dropping it kills the whole group.
 pub(crate) struct Group(pub(crate) Child);

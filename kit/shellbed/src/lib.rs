@@ -46,6 +46,7 @@ mod system;
 mod tests;
 mod wrapper;
 
+pub use group::spawn;
 pub use http::{Reply, Request, Service};
 pub use run::Run;
-pub use shell::Shell;
+pub use shell::{Shell, quote, write_program};

@@ -65,9 +65,9 @@ impl Shell {
         let stderr = Capture::start(group.0.stderr.take().expect("stderr is piped"));
         let is_flooded = || stdout.is_full() || stderr.is_full();
         let limit = if self.processes.is_empty() {
-            PATIENCE
+            self.time_limit
         } else {
-            SEARCH_LIMIT
+            self.time_limit.max(SEARCH_LIMIT)
         };
         let exit = poll(limit, || {
             if cue.take_if(|cue| stdout.text().contains(*cue)).is_some() {

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::Duration;
 use std::{env, fs, thread};
 
-use subprocess::{TempDir, lock};
+use subprocess::{PATIENCE, TempDir, lock};
 
 use crate::group::{Group, SPAWNING};
 use crate::spaces::{NAME_WITH_SPACE, PlainTempDir};
@@ -21,6 +22,8 @@ pub struct Shell {
     pub(crate) text: String,
     pub(crate) root: PathBuf,
     pub(crate) variables: BTreeMap<String, String>,
+    unlisted_variables: BTreeMap<String, String>,
+    pub(crate) time_limit: Duration,
     pub(crate) situation: String,
     pub(crate) labels: BTreeMap<String, String>,
     pub(crate) processes: Vec<Group>,
@@ -99,6 +102,8 @@ impl Shell {
             text: String::new(),
             root,
             variables: BTreeMap::new(),
+            unlisted_variables: BTreeMap::new(),
+            time_limit: PATIENCE,
             situation: String::new(),
             labels: BTreeMap::new(),
             processes: Vec::new(),
@@ -136,6 +141,16 @@ impl Shell {
     /// Sets an environment variable for the script.
     pub fn set(&mut self, name: &str, value: &str) {
         self.variables.insert(name.into(), value.into());
+    }
+
+    /// Like [`Self::set`], but failures don't show the variable.
+    pub fn set_unlisted(&mut self, name: &str, value: &str) {
+        self.unlisted_variables.insert(name.into(), value.into());
+    }
+
+    /// Gives the script more time than the usual 8 s, because it runs slow programs.
+    pub fn allow(&mut self, time_limit: Duration) {
+        self.time_limit = time_limit;
     }
 
     /// Sets the text that ends a failure message, which says what the test has prepared.
@@ -186,6 +201,7 @@ impl Shell {
             // bash expands this value, so it can't contain an arbitrary path.
             .env("BASH_ENV", "$SHELLBED_ROOT/prelude.sh")
             .envs([("LC_ALL", "C"), ("TZ", "UTC")])
+            .envs(&self.unlisted_variables)
             .envs(&self.variables)
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
@@ -201,14 +217,15 @@ pub(crate) fn write(path: &Path, contents: impl AsRef<[u8]>) {
     }
 }
 
-pub(crate) fn write_program(path: &Path, text: impl AsRef<[u8]>) {
+/// Writes an executable file, and creates its parent directories.
+pub fn write_program(path: &Path, text: impl AsRef<[u8]>) {
     let _spawning = lock(&SPAWNING);
     write(path, text);
     system::make_executable(path).expect("the tests can make their own file executable");
 }
 
 /// Quotes a word for the shell, if it needs that.
-pub(crate) fn quote(word: &str) -> String {
+pub fn quote(word: &str) -> String {
     let is_plain = |it: char| it.is_ascii_alphanumeric() || "-_./:=".contains(it);
     if !word.is_empty() && word.chars().all(is_plain) {
         word.into()

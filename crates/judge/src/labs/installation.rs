@@ -8,7 +8,8 @@ use backlings_base::supervise::{self, User};
 use backlings_base::sync::lock;
 use backlings_course::LabServer;
 
-use super::{kafka, postgres, rabbitmq};
+use super::toolset::Toolset;
+use super::{kafka, kubernetes, postgres, prometheus, rabbitmq, terraform};
 use crate::EnvironmentError;
 use crate::external::inventory;
 use crate::external::tool::{Program, Tool, Version, tool};
@@ -88,10 +89,8 @@ const KAFKA: Tool = Tool {
     )
 };
 
-/// Returns the first usable installation. A successful search is cached. A failed one is repeated,
-/// so that a server can be installed while watch mode is running.
+/// Returns the first usable installation. For a lab with several tools, all of them must be usable.
 pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
-    static CACHE: Mutex<BTreeMap<&str, Program>> = Mutex::new(BTreeMap::new());
     let product = server.product();
     if cfg!(windows) {
         return Err(EnvironmentError::new(
@@ -100,32 +99,64 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
         ));
     }
 
+    match server {
+        LabServer::Postgres | LabServer::PostgresReplica => {
+            cached(product, || search(product, &POSTGRES, probe_postgres))
+        }
+        LabServer::Redis => find_program(product, &REDIS),
+        LabServer::Rabbitmq => cached(product, || search(product, &RABBITMQ, probe_rabbitmq)),
+        LabServer::Kafka => cached(product, || {
+            let program = search(product, &KAFKA, probe_kafka)?;
+            kafka::find_java(&program.path)?;
+            Ok(program)
+        }),
+        LabServer::Kubernetes => kubernetes::TOOLSET.find(),
+        LabServer::Prometheus => prometheus::TOOLSET.find(),
+        LabServer::Terraform => terraform::TOOLSET.find(),
+    }
+}
+
+/// Returns the tools that a lab's tests run, if it [has any](LabServer::has_tools).
+pub(super) fn toolset(server: LabServer) -> Option<&'static Toolset> {
+    match server {
+        LabServer::Kubernetes => Some(&kubernetes::TOOLSET),
+        LabServer::Prometheus => Some(&prometheus::TOOLSET),
+        LabServer::Terraform => Some(&terraform::TOOLSET),
+        _ => None,
+    }
+}
+
+/// Finds a program that needs nothing but its own executable.
+pub fn find_program(product: &'static str, tool: &Tool) -> Result<Program, EnvironmentError> {
+    cached(product, || {
+        search(product, tool, |program| version(program, tool, None))
+    })
+}
+
+/// Remembers a successful search. A failed one is repeated, so that a server can be installed while
+/// watch mode is running.
+fn cached(
+    product: &'static str,
+    search: impl FnOnce() -> Result<Program, EnvironmentError>,
+) -> Result<Program, EnvironmentError> {
+    static CACHE: Mutex<BTreeMap<&str, Program>> = Mutex::new(BTreeMap::new());
+
     let mut cache = lock(&CACHE);
     if let Some(program) = cache.get(product) {
         return Ok(program.clone());
     }
 
-    let (tool, probe): (_, Probe) = match server {
-        LabServer::Postgres | LabServer::PostgresReplica => (&POSTGRES, probe_postgres),
-        LabServer::Redis => (&REDIS, |program| version(program, None)),
-        LabServer::Rabbitmq => (&RABBITMQ, probe_rabbitmq),
-        LabServer::Kafka => (&KAFKA, probe_kafka),
-    };
-    let program = search(product, tool, probe)?;
-    if server == LabServer::Kafka {
-        kafka::find_java(&program.path)?;
-    }
-
+    let program = search()?;
     cache.insert(product, program.clone());
     Ok(program)
 }
 
-/// Finds a server that needs nothing but its own executable.
-pub fn find_program(product: &str, tool: &Tool) -> Result<Program, EnvironmentError> {
-    search(product, tool, |program| version(program, None))
-}
-
-fn search(product: &str, tool: &Tool, probe: Probe) -> Result<Program, EnvironmentError> {
+/// `probe` returns an installation's version, or the reason that it can't be used.
+fn search(
+    product: &str,
+    tool: &Tool,
+    probe: impl Fn(&Program) -> Result<Option<Version>, String>,
+) -> Result<Program, EnvironmentError> {
     let candidates = match std::env::var_os(SEARCH_PATH) {
         Some(path) => {
             let dirs = std::env::split_paths(&path).filter(|dir| !dir.as_os_str().is_empty());
@@ -160,9 +191,6 @@ pub fn client_command(server: LabServer) -> Option<String> {
     })
 }
 
-/// Returns an installation's version, or the reason that it can't be used.
-type Probe = fn(&Program) -> Result<Option<Version>, String>;
-
 fn probe_postgres(program: &Program) -> Result<Option<Version>, String> {
     let bin = postgres::bin_dir(&program.path);
     let needed = ["initdb", "pg_basebackup", "psql"];
@@ -171,7 +199,7 @@ fn probe_postgres(program: &Program) -> Result<Option<Version>, String> {
     }
 
     let user = User::instead_of_root();
-    version(program, user).map_err(|what| match user {
+    version(program, &POSTGRES, user).map_err(|what| match user {
         Some(_) => format!(
             "{what}. PostgreSQL refuses to run as root, so it has to be installed where the user \
              `nobody` can run it"
@@ -195,24 +223,31 @@ fn probe_kafka(program: &Program) -> Result<Option<Version>, String> {
     }
 }
 
-fn version(program: &Program, user: Option<User>) -> Result<Option<Version>, String> {
-    inventory::version(&program.path, || ask_for_version(program, user))
+fn version(program: &Program, tool: &Tool, user: Option<User>) -> Result<Option<Version>, String> {
+    inventory::version(&program.path, || ask_for_version(program, tool, user))
 }
 
-fn ask_for_version(program: &Program, user: Option<User>) -> Result<Option<Version>, String> {
+fn ask_for_version(
+    program: &Program,
+    tool: &Tool,
+    user: Option<User>,
+) -> Result<Option<Version>, String> {
     let mut command = Command::new(&program.path);
-    command.arg("--version").current_dir("/").env_clear();
+    command.args(tool.version_args).current_dir("/").env_clear();
+    // Terraform would check for updates.
+    command.env("CHECKPOINT_DISABLE", "1");
     command.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
     if let Some(user) = user {
         user.apply(&mut command);
     }
 
     let path = program.path.display();
+    let args = tool.version_args.join(" ");
     match supervise::probe(&mut command) {
         Ok(output) if output.status.success() => {
             Ok(Version::find(&String::from_utf8_lossy(&output.stdout)))
         }
-        Ok(output) => Err(format!("`{path} --version` failed ({})", output.status)),
+        Ok(output) => Err(format!("`{path} {args}` failed ({})", output.status)),
         Err(error) => Err(format!("cannot run {path}: {error}")),
     }
 }

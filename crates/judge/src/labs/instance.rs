@@ -5,10 +5,10 @@ use std::collections::VecDeque;
 use backlings_base::supervise::{Cancel, Supervisor};
 use backlings_course::LabServer;
 
-use super::installation::find_server;
-use super::recipe::Preparation;
+use super::installation::{find_server, toolset};
+use super::recipe::{Preparation, Recipe};
 use super::script::Script;
-use super::{kafka, postgres, rabbitmq, redis};
+use super::{kafka, kubernetes, postgres, rabbitmq, redis, terraform};
 use crate::external::daemon::Daemon;
 use crate::verdict::Endpoint;
 use crate::{EnvironmentError, JudgeError};
@@ -39,13 +39,20 @@ impl Instance {
             LabServer::Redis => redis::recipe(&program),
             LabServer::Rabbitmq => rabbitmq::recipe(&program),
             LabServer::Kafka => kafka::recipe(&program),
+            LabServer::Kubernetes => kubernetes::recipe(),
+            LabServer::Prometheus => Ok(Recipe::default()),
+            LabServer::Terraform => terraform::recipe(),
         }?;
+
         let urls = server.url_variables().iter().copied().zip(recipe.urls);
+        let mut endpoints = Vec::from_iter(urls.map(|(variable, url)| Endpoint { variable, url }));
+        if let Some(toolset) = toolset(server) {
+            endpoints.extend(toolset.endpoints()?);
+        }
+
         let mut instance = Self {
             server,
-            endpoints: urls
-                .map(|(variable, url)| Endpoint { variable, url })
-                .collect(),
+            endpoints,
             supervisor: supervisor.clone(),
             daemons: VecDeque::new(),
             pending: recipe.scripts.into_iter(),
@@ -74,9 +81,11 @@ impl Instance {
             return reset.map_or(Ok(()), |reset| reset(&self.supervisor, cancel));
         }
 
-        self.daemons[0].wait_until_ready(cancel)?;
-        while self.start_next()? {
-            self.daemons[0].wait_until_ready(cancel)?;
+        while let Some(newest) = self.daemons.front_mut() {
+            newest.wait_until_ready(cancel)?;
+            if !self.start_next()? {
+                break;
+            }
         }
         if let Some(warm_up) = &self.warm_up {
             warm_up(&self.supervisor, cancel)?;

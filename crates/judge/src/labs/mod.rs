@@ -7,12 +7,16 @@
 mod installation;
 mod instance;
 mod kafka;
+pub mod kubernetes;
 pub mod needs;
 mod postgres;
+pub mod prometheus;
 mod rabbitmq;
 mod recipe;
 mod redis;
 mod script;
+pub mod terraform;
+mod toolset;
 
 use std::ffi::OsString;
 use std::sync::{Mutex, MutexGuard};
@@ -192,6 +196,6 @@ pub(super) fn set_urls(env: &mut Vec<(OsString, Option<OsString>)>, endpoints: &
 
 fn configures_client(name: &str) -> bool {
     let is_url = name.starts_with("BACKLINGS_") && name.ends_with("_URL");
-    let prefixes = ["PG", "REDIS", "RABBITMQ", "KAFKA"];
+    let prefixes = ["PG", "REDIS", "RABBITMQ", "KAFKA", "KUBE", "AWS_", "TF_"];
     is_url || prefixes.iter().any(|prefix| name.starts_with(prefix))
 }

@@ -8,7 +8,8 @@ use crate::JudgeError;
 /// Prepares a running server for a test run.
 pub(super) type Preparation = Box<dyn Fn(&Supervisor, &Cancel) -> Result<(), JudgeError> + Send>;
 
-/// How to run a server.
+/// How to run a server. The default starts nothing.
+#[derive(Default)]
 pub(super) struct Recipe {
     /// Each script starts when the previous one is ready.
     pub(super) scripts: Vec<Script>,

@@ -1,6 +1,9 @@
 //! The real tools: where to find them, which versions work and how to install them.
 
 pub(super) use backlings_judge::external::tool::{Program, Tool, Version};
+pub(super) use backlings_judge::labs::kubernetes::{ETCD, KUBE_APISERVER, KUBECTL};
+pub(super) use backlings_judge::labs::prometheus::PROMTOOL;
+pub(super) use backlings_judge::labs::terraform::{MOTO, TERRAFORM};
 
 use backlings_judge::external::tool::tool;
 
@@ -42,45 +45,6 @@ pub(super) const DOCKER: Tool = tool(&["docker"], Version(20, 10, 0), INSTALL_EN
 pub(super) const PODMAN: Tool = Tool {
     upgrade: Some("upgrade Podman, or install Docker"),
     ..tool(&["podman"], Version(4, 3, 0), INSTALL_ENGINE)
-};
-pub(super) const PROMTOOL: Tool = tool(
-    &["promtool"],
-    Version(2, 31, 0),
-    "apt install prometheus (macOS: brew install prometheus)",
-);
-/// Since 1.9, a variable's validation can refer to other values, which the course relies on.
-pub(super) const TERRAFORM: Tool = tool(
-    &["terraform", "tofu"],
-    Version(1, 9, 0),
-    "micromamba install -c conda-forge terraform",
-);
-pub(super) const ETCD: Tool = tool(
-    &["etcd"],
-    Version(3, 4, 0),
-    "micromamba install -c conda-forge etcd",
-);
-pub(super) const KUBE_APISERVER: Tool = tool(
-    &["kube-apiserver"],
-    Version(1, 30, 0),
-    "micromamba install -c conda-forge kubernetes-server",
-);
-pub(super) const KUBECTL: Tool = Tool {
-    version_args: &["version", "--client"],
-    ..tool(
-        &["kubectl"],
-        Version(1, 30, 0),
-        "micromamba install -c conda-forge kubernetes-client",
-    )
-};
-
-pub(super) const MOTO: Tool = Tool {
-    // This fails if Moto was installed without its `server` extra.
-    version_args: &["--help"],
-    ..tool(
-        &["moto_server"],
-        Version(5, 0, 0),
-        "pipx install 'moto[server]'",
-    )
 };
 
 /// Every tool that reports its own version, in the order that `doctor` lists them.

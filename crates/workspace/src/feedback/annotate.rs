@@ -68,6 +68,10 @@ fn connection_notes(exercise: &Exercise, verdict: &Verdict) -> Vec<Note> {
     let Some(server) = exercise.lab_server() else {
         return Vec::new();
     };
+    // These labs are explored with `serve`, whose wrappers keep the tools away from real systems.
+    if server.has_tools() {
+        return Vec::new();
+    }
 
     let client = client_command(server);
     let commands = verdict.endpoints.iter().map(|endpoint| match &client {

@@ -17,6 +17,12 @@ pub enum LabServer {
     Rabbitmq,
     /// A single Apache Kafka node.
     Kafka,
+    /// A Kubernetes control plane, and kubectl.
+    Kubernetes,
+    /// Prometheus and Alertmanager, which the tests start with the learner's configuration.
+    Prometheus,
+    /// Terraform or OpenTofu with the AWS provider, and Moto in place of AWS.
+    Terraform,
 }
 
 impl LabServer {
@@ -28,6 +34,9 @@ impl LabServer {
             Self::Redis => "redis",
             Self::Rabbitmq => "rabbitmq",
             Self::Kafka => "kafka",
+            Self::Kubernetes => "kubernetes",
+            Self::Prometheus => "prometheus",
+            Self::Terraform => "terraform",
         }
     }
 
@@ -39,6 +48,9 @@ impl LabServer {
             Self::Redis => &["BACKLINGS_REDIS_URL"],
             Self::Rabbitmq => &["BACKLINGS_RABBITMQ_URL"],
             Self::Kafka => &["BACKLINGS_KAFKA_URL"],
+            Self::Kubernetes => &["BACKLINGS_KUBERNETES_URL"],
+            Self::Prometheus => &[],
+            Self::Terraform => &["BACKLINGS_AWS_URL"],
         }
     }
 
@@ -47,8 +59,17 @@ impl LabServer {
         match self {
             Self::Postgres | Self::PostgresReplica => Some("psql"),
             Self::Redis => Some("redis-cli -u"),
-            Self::Rabbitmq | Self::Kafka => None,
+            Self::Rabbitmq
+            | Self::Kafka
+            | Self::Kubernetes
+            | Self::Prometheus
+            | Self::Terraform => None,
         }
+    }
+
+    /// Returns whether the tests run the product's own tools, which backlings has to find for them.
+    pub fn has_tools(self) -> bool {
+        matches!(self, Self::Kubernetes | Self::Prometheus | Self::Terraform)
     }
 
     /// Returns the name of the product that has to be installed.
@@ -58,6 +79,9 @@ impl LabServer {
             Self::Redis => "Redis",
             Self::Rabbitmq => "RabbitMQ",
             Self::Kafka => "Kafka",
+            Self::Kubernetes => "Kubernetes",
+            Self::Prometheus => "Prometheus",
+            Self::Terraform => "Terraform",
         }
     }
 

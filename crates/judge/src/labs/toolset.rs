@@ -1,0 +1,43 @@
+//! The programs of a lab whose tests run real tools, such as kubectl.
+
+use super::installation::find_program;
+use crate::EnvironmentError;
+use crate::external::tool::{Program, Tool};
+use crate::verdict::Endpoint;
+
+/// Everything that has to be installed for one subject's labs.
+pub(super) struct Toolset {
+    /// Each tool, with the environment variable that passes its path to the tests. `doctor` shows
+    /// the first one.
+    pub(super) tools: &'static [(&'static str, &'static Tool)],
+    /// How to install all of them, and how much space that takes.
+    pub(super) install: &'static str,
+}
+
+impl Toolset {
+    /// Finds every tool, and returns the first.
+    pub(super) fn find(&self) -> Result<Program, EnvironmentError> {
+        let mut programs = self.programs()?;
+        Ok(programs.swap_remove(0))
+    }
+
+    /// Returns the tools' paths, for the tests.
+    pub(super) fn endpoints(&self) -> Result<Vec<Endpoint>, EnvironmentError> {
+        let programs = self.tools.iter().zip(self.programs()?);
+        let endpoints = programs.map(|((variable, _), program)| Endpoint {
+            variable,
+            url: program.path.to_string_lossy().into_owned(),
+        });
+        Ok(endpoints.collect())
+    }
+
+    fn programs(&self) -> Result<Vec<Program>, EnvironmentError> {
+        let mut programs = Vec::new();
+        for (_, tool) in self.tools {
+            let program = find_program(tool.name(), tool)
+                .map_err(|error| EnvironmentError::new(error.what, self.install))?;
+            programs.push(program);
+        }
+        Ok(programs)
+    }
+}

@@ -1,0 +1,1 @@
+//! Runs a learner's configuration on the real Prometheus and Alertmanager.

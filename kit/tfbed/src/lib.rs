@@ -1,0 +1,1 @@
+//! Applies a learner's Terraform configuration to Moto.

@@ -1,0 +1,114 @@
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::process::{Command, Stdio};
+
+use shellbed::Shell;
+
+use crate::{Terminal, Tool, isolation};
+
+/// Returns a tool that prints its environment.
+fn printenv() -> Tool {
+    Tool::new("tool", "/usr/bin/env").env("LAB_SETTING", "two words")
+}
+
+/// Returns a tool that prints its arguments after the first.
+fn echo() -> Tool {
+    Tool::new("tool", "/bin/echo").allow_flags("-f -o* --watch")
+}
+
+/// Runs `lab` in a terminal that is set up for a real cluster. Returns stdout and stderr.
+fn lab(tool: &Tool, args: &[&str]) -> (String, String) {
+    let terminal = Terminal::new(&[tool]);
+    let mut command = Command::new(terminal.lab());
+    command
+        .args(args)
+        .env("KUBECONFIG", "production")
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped());
+
+    let child = shellbed::spawn(&mut command).unwrap();
+    let output = child.wait_with_output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).unwrap();
+    (text(output.stdout), text(output.stderr))
+}
+
+#[test]
+fn a_tool_only_inherits_the_search_path() {
+    let tool = printenv();
+    let output = tool.run(&[]);
+
+    let names = output.stdout.lines().map(|line| line.split('=').next());
+    assert!(names.eq(tool.variables.keys().map(|name| Some(name.as_str()))));
+    assert!(
+        output
+            .stdout
+            .contains(&format!("HOME={}\n", tool.home().display()))
+    );
+}
+
+#[test]
+fn a_scripts_variables_do_not_reach_the_tool() {
+    let mut shell = Shell::without_script();
+    let tool = printenv();
+    tool.install(&mut shell);
+
+    let stdout = shell.eval("KUBECONFIG=production tool").stdout;
+    assert!(stdout.contains("LAB_SETTING=two words\n"), "{stdout}");
+    assert!(!stdout.contains("production"), "{stdout}");
+}
+
+#[test]
+fn lab_hides_the_terminals_variables_from_every_command() {
+    for command in ["tool", "env"] {
+        let (stdout, _) = lab(&printenv(), &[command]);
+        assert!(stdout.contains("HTTPS_PROXY=http://127.0.0.1:"), "{stdout}");
+        assert!(!stdout.contains("production"), "{stdout}");
+    }
+}
+
+#[test]
+fn known_flags_and_their_values_are_passed_on() {
+    let line = "tool get -f - -oyaml --watch=true -1 -- --other";
+    let (stdout, stderr) = lab(&echo(), &Vec::from_iter(line.split(' ')));
+    assert_eq!(stdout, "get -f - -oyaml --watch=true -1 -- --other\n");
+    assert_eq!(stderr, "");
+}
+
+#[test]
+fn an_unknown_flag_is_refused() {
+    for (flag, named) in [
+        ("--server=x", "--server"),
+        ("--watcher", "--watcher"),
+        ("-fs", "-fs"),
+    ] {
+        let (stdout, stderr) = lab(&echo(), &["tool", "get", flag]);
+        assert_eq!(stdout, "");
+        let refusal = format!("tool: refused, because this lab doesn't allow the flag {named}\n");
+        assert_eq!(stderr, refusal);
+    }
+}
+
+#[test]
+fn a_refusal_fails_the_test_even_if_the_script_ignores_it() {
+    let mut shell = Shell::without_script();
+    let tool = echo().guard(r#"[ "$1" != proxy ] || refuse "it opens a port""#);
+    tool.install(&mut shell);
+
+    let run = AssertUnwindSafe(|| shell.eval("tool proxy 2>/dev/null || true").status);
+    let message = catch_unwind(run).unwrap_err().downcast::<String>().unwrap();
+    assert!(message.contains("tool: refused, because it opens a port"));
+}
+
+#[test]
+fn the_proxy_rejects_every_request() {
+    let url = &isolation::variables()["HTTPS_PROXY"];
+    let mut proxy = TcpStream::connect(url.trim_start_matches("http://")).unwrap();
+    proxy
+        .write_all(b"CONNECT lab.invalid:443 HTTP/1.1\r\n\r\n")
+        .unwrap();
+
+    let mut response = String::new();
+    proxy.read_to_string(&mut response).unwrap();
+    assert!(response.starts_with("HTTP/1.1 403 "), "{response}");
+}
