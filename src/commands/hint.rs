@@ -8,7 +8,7 @@ use backlings_ui::{Style, Tone, markdown, output};
 use backlings_workspace::interviews::Mocks;
 use backlings_workspace::projects::{self, ProjectCode};
 use backlings_workspace::reading::parts_with_solution;
-use backlings_workspace::{Context, WorkingCopy, answers, feedback};
+use backlings_workspace::{Context, WorkingCopy, answers, feedback, setup};
 
 use super::shared::options::Global;
 use super::shared::{interview_help, open};
@@ -18,7 +18,7 @@ const COLUMNS: usize = 80;
 
 pub(crate) fn run(global: &Global, word: Option<&str>, again: bool) -> anyhow::Result<()> {
     let context = &mut *open::for_editing(global)?;
-    let exercise = answers::working_version(context, context.exercise(word)?);
+    let exercise = setup::open_version(context, context.exercise(word)?)?;
 
     if again {
         return show_again(context, &exercise);

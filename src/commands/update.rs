@@ -11,7 +11,15 @@ use super::shared::open;
 use super::shared::options::Global;
 
 pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<()> {
-    let context = &mut *open::context(global)?;
+    let mut opened = open::context(global)?;
+    if dry_run {
+        // Closing the workspace could install the roadmap's new exercises.
+        return update_workspace(&mut opened.into_inner(), dry_run, yes);
+    }
+    update_workspace(&mut opened, dry_run, yes)
+}
+
+fn update_workspace(context: &mut Context, dry_run: bool, yes: bool) -> anyhow::Result<()> {
     super::shared::load_course::drop_broken(&mut context.course);
     let plan = update::plan(context)?;
     if context.course.bundle().is_uncommitted() {

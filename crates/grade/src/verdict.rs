@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 pub enum GradeVerdict {
     /// The submission has no files for the exercise.
     Missing,
-    /// The submitted files are identical to the stub.
+    /// The submitted files are identical to the stub, or the workspace never installed the exercise.
     #[serde(rename = "not_begun")]
     NotStarted,
     /// The submission is corrupt, incomplete or too large.

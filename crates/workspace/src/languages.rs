@@ -113,6 +113,10 @@ pub(crate) fn keep_versions(
         Vec::from_iter(context.course.exercises().iter().map(Exercise::language));
     select_languages(context);
     install_versions(context)?;
+    if files::layout(&context.workspace).is_on_demand() {
+        // The other exercises are installed with the roadmap, or when they are opened.
+        return Ok(());
+    }
 
     // A minimal workspace has no directory for an exercise that had no version for the learner.
     let course = &context.course;

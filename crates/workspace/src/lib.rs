@@ -34,4 +34,4 @@ extern crate self as backlings_workspace;
 
 pub use context::{Context, new_judge};
 pub use working_copy::WorkingCopy;
-pub use workspace::{STATE, Workspace};
+pub use workspace::{BASE_COPIES, STATE, Workspace};

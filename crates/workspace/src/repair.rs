@@ -31,9 +31,13 @@ pub fn repair_state(workspace: &Workspace, course: &Course, store: &Store) -> Ve
 
     if store.has_unrecorded_merge() {
         // A failure only affects cargo, which names the file.
-        CargoPackages::new(workspace, course)
+        let packages = CargoPackages::new(workspace, course);
+        packages
             .repair_lock_file()
             .log_error("repairing Cargo.lock");
+        packages
+            .repair_packages()
+            .log_error("repairing the cargo packages");
     }
     if let Ok(Some(mock)) = mocks.running() {
         // If this fails, the timer stays at its start until the next command tries again.

@@ -9,6 +9,9 @@ use backlings_progress::{StateDir, StatePaths};
 /// The name of the state directory, where backlings stores its own files in a workspace.
 pub const STATE: &str = ".backlings";
 
+/// The name of the directory of the base copies, which is in the state directory.
+pub const BASE_COPIES: &str = "laid";
+
 /// A learner's workspace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workspace {
@@ -103,7 +106,7 @@ impl Workspace {
 
     /// Returns the directory of the base copies, which mirrors the workspace.
     pub(crate) fn base_root(&self) -> PathBuf {
-        self.root.join(STATE).join("laid")
+        self.root.join(STATE).join(BASE_COPIES)
     }
 
     /// Returns the directory that contains an exercise's base copies.

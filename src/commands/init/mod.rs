@@ -11,7 +11,7 @@ use backlings_base::exit::{Exit, UsageError};
 use backlings_course::{Course, Language};
 use backlings_report::language;
 use backlings_ui::{invocation, output, prompt};
-use backlings_workspace::setup::{self, InitOptions, SourceClone};
+use backlings_workspace::setup::{self, Extent, InitOptions, SourceClone};
 use backlings_workspace::{Context, Workspace, languages, legacy, planning};
 
 use super::shared::open;
@@ -57,7 +57,7 @@ pub(super) fn create(
         roadmap: choices.roadmap.clone(),
         git: !options.no_git,
         languages: languages.clone(),
-        minimal: options.minimal || prompt::possible(),
+        extent: extent(options, &choices),
     };
     let created = setup::init(&options.dir, &course, &init)?;
     let context = &mut *open::created(created.workspace.clone(), course, global)?;
@@ -65,6 +65,11 @@ pub(super) fn create(
 
     let mut notes = vec![language_note(context, &choices)];
     apply_first_step(context, &choices.first)?;
+    notes.extend(setup::refresh_roadmap(
+        &context.workspace,
+        &context.course,
+        &context.store,
+    )?);
 
     notes.extend(
         created
@@ -78,6 +83,16 @@ pub(super) fn create(
     }
 
     closing::print(context, &created, &options.dir, &notes, then)
+}
+
+fn extent(options: &Options, choices: &Choices) -> Extent {
+    if choices.was_roadmap_asked && !options.minimal {
+        Extent::Roadmap
+    } else if options.minimal || prompt::possible() {
+        Extent::Languages
+    } else {
+        Extent::Course
+    }
 }
 
 /// Adds the files that depend on how backlings was started.

@@ -19,6 +19,8 @@ use crate::commands::shared::options::parse_date;
 /// What a new learner has chosen to work on.
 pub(super) struct Choices {
     pub(super) roadmap: String,
+    /// Whether the learner was asked which roadmap to follow.
+    pub(super) was_roadmap_asked: bool,
     pub(super) languages: Languages,
     pub(super) first: FirstStep,
 }
@@ -64,7 +66,8 @@ pub(super) fn ask(course: &mut Course, options: &Options) -> anyhow::Result<Opti
     course.select_languages(|exercise| languages.version_of(exercise));
     let course = &*course;
 
-    let roadmap = if may_ask && course.roadmaps().len() > 1 {
+    let asks_for_roadmap = may_ask && course.roadmaps().len() > 1;
+    let roadmap = if asks_for_roadmap {
         ask_roadmap(course, &languages)?
     } else {
         Some(named_roadmap.as_deref().unwrap_or(FULL_ROADMAP))
@@ -86,6 +89,7 @@ pub(super) fn ask(course: &mut Course, options: &Options) -> anyhow::Result<Opti
 
     Ok(Some(Choices {
         roadmap: roadmap.into(),
+        was_roadmap_asked: asks_for_roadmap,
         languages,
         first,
     }))

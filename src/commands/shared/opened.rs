@@ -1,11 +1,11 @@
-//! The workspace that a command has opened. `ROADMAP.md` and the copies that Git ignores are brought up
-//! to date when the command is done with it, whatever the command has changed.
+//! The workspace that a command has opened. The roadmap's exercises, `ROADMAP.md` and the copies that Git
+//! ignores are brought up to date when the command is done with it, whatever the command has changed.
 
 use std::ops::{Deref, DerefMut};
 
 use backlings_base::logging::LogError;
 use backlings_ui::output;
-use backlings_workspace::{Context, git, planning, rewind};
+use backlings_workspace::{Context, git, rewind, setup};
 
 /// The context is only absent while [`Self::into_inner`] takes it.
 pub(crate) struct Opened(Option<Context>);
@@ -50,8 +50,7 @@ impl Drop for Opened {
                 output::note(note);
             }
 
-            let notes =
-                planning::refresh_index(&context.workspace, &context.course, &context.store);
+            let notes = setup::refresh_roadmap(&context.workspace, &context.course, &context.store);
             // A read-only workspace works with an outdated index.
             if let Some(notes) = notes.log_error("updating ROADMAP.md") {
                 notes.iter().for_each(output::note);

@@ -7,6 +7,8 @@ mod export;
 mod git_repository;
 mod integration;
 mod nothing_lost;
+#[cfg(unix)]
+mod on_demand;
 mod reworded;
 mod source_clone;
 mod start_task;

@@ -5,6 +5,7 @@ use std::collections::{HashMap, HashSet};
 use backlings_base::logging::LogError as _;
 use backlings_course::{Course, CourseError, Exercise, Runner};
 use backlings_workspace::STATE;
+use backlings_workspace::files::LAYOUT_FILE;
 use backlings_workspace::files::PYTHON_KIT;
 use backlings_workspace::setup::GO_KIT;
 
@@ -98,7 +99,7 @@ impl<'a> Catalog<'a> {
         }
 
         let may_be_useful = !owners.is_empty()
-            || self.is_review_state(&path)
+            || self.is_useful_state(&path)
             || self.is_in_an_equivalent(&path)
             || self.is_unclaimed_source(&path);
         if may_be_useful {
@@ -152,10 +153,10 @@ impl<'a> Catalog<'a> {
         files.any(|file| file.eq_ignore_ascii_case(name))
     }
 
-    /// Returns whether `path` is a workspace's progress, or a snapshot of an assigned exercise.
-    fn is_review_state(&self, path: &str) -> bool {
+    /// Returns whether `path` is a workspace's progress or layout, or a snapshot of an assigned exercise.
+    fn is_useful_state(&self, path: &str) -> bool {
         directories(path).any(|dir| dir == STATE)
-            && (split(path).1 == PROGRESS
+            && ([PROGRESS, LAYOUT_FILE].contains(&split(path).1)
                 || directories(path).any(|dir| self.has_snapshots_in(dir)))
     }
 

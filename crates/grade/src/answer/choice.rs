@@ -10,6 +10,7 @@ use super::names::{canonical, directories, extension, is_portable, split};
 use super::snapshot::{self, Reviews};
 use super::target::{Target, text, under};
 use super::text::declares_module;
+use super::unopened::is_unopened;
 use crate::extract::{Contents, Found, INSIDE};
 use crate::review_flag::ReviewFlag;
 use crate::verdict::GradeVerdict;
@@ -359,8 +360,13 @@ impl<'f> Attempt<'f> {
         let mut files_in_dir = self.claimed[index].clone();
         files_in_dir.retain(|file| target.encloses(&file.path));
 
+        let is_unopened = files_in_dir.is_empty() && is_unopened(target, self.contents);
+
         let mut finding = if !stubs.is_empty() {
             let reason = "the starting code is unchanged";
+            Finding::new(Err((GradeVerdict::NotStarted, reason.into())))
+        } else if is_unopened {
+            let reason = "the exercise was never installed in this workspace";
             Finding::new(Err((GradeVerdict::NotStarted, reason.into())))
         } else if files_in_dir.is_empty() {
             let path = target.exercise.main_path();
@@ -375,7 +381,10 @@ impl<'f> Attempt<'f> {
         if !unknown_files.is_empty() {
             let note = format!("did not recognize {}", paths(unknown_files.into_iter()));
             finding.note(ReviewFlag::Always, note);
-        } else if !self.contents.is_empty() && self.claimed.iter().all(Vec::is_empty) {
+        } else if !is_unopened
+            && !self.contents.is_empty()
+            && self.claimed.iter().all(Vec::is_empty)
+        {
             // No file belongs to any assigned exercise, so the wrong work may have been submitted.
             finding.flag = ReviewFlag::Always;
         }

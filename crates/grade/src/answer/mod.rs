@@ -10,6 +10,7 @@ mod names;
 mod snapshot;
 mod target;
 mod text;
+mod unopened;
 
 use backlings_base::supervise::Supervisor;
 use backlings_course::{Course, CourseError, Exercise};

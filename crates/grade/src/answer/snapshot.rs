@@ -27,7 +27,7 @@ impl<'f> Reviews<'f> {
         let suffix = format!("{STATE}/{PROGRESS}");
         let reviews = all.iter().filter_map(|found| {
             let root = found.path.strip_suffix(&suffix)?;
-            Some((root, reviews_in(&text(found))?))
+            Some((root, progress_table(&text(found), "review")?))
         });
         Self(reviews.collect())
     }
@@ -39,15 +39,15 @@ impl<'f> Reviews<'f> {
     }
 }
 
-/// Reads the `review` table of a progress file, which Git may have merged.
-fn reviews_in(progress: &str) -> Option<toml::Table> {
+/// Reads one table of a progress file, which Git may have merged.
+pub(super) fn progress_table(progress: &str, key: &str) -> Option<toml::Table> {
     let merged = || {
         toml_sides(progress)?[0]
             .parse()
             .log_error("parsing submitted progress")
     };
     let mut table: toml::Table = progress.parse().ok().or_else(merged)?;
-    table.remove("review")?.try_into().ok()
+    table.remove(key)?.try_into().ok()
 }
 
 /// Returns the last passing snapshot of the exercise file at `path`, or else the one that a

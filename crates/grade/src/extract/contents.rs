@@ -17,6 +17,8 @@ pub(crate) struct Found {
 pub(crate) struct Contents {
     /// The files that were read, sorted by path.
     pub(crate) found: Vec<Found>,
+    /// The names of the exercises that were installed in a submitted workspace.
+    pub(crate) installed: BTreeSet<String>,
     /// The number of files, including those that weren't needed.
     count: usize,
     listed: Listing,

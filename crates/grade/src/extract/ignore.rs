@@ -1,7 +1,8 @@
 //! Decides which entries of a submission aren't read.
 
 use backlings_base::clutter::is_clutter;
-use backlings_workspace::STATE;
+use backlings_workspace::files::LAYOUT_FILE;
+use backlings_workspace::{BASE_COPIES, STATE};
 
 /// The entries of a workspace's state directory that say which answers `review` has set aside.
 pub(crate) const SNAPSHOTS: &str = "attempts";
@@ -14,6 +15,8 @@ pub(super) enum Ignored<'a> {
     /// Build output, or a tool's own files, which most submissions have.
     Routine(&'a str),
     Hidden(&'a str),
+    /// A base copy, which only shows that the exercise with this name was installed.
+    BaseCopy(&'a str),
     /// The path is unusable, for the given reason.
     Invalid(&'static str),
 }
@@ -27,6 +30,8 @@ pub(super) fn check(path: &str) -> Option<Ignored<'_>> {
         let path_to_here = &path[..start + name.len()];
         if name == ".." {
             return Some(Ignored::Invalid("the path leads outside the submission"));
+        } else if parent == STATE && name == BASE_COPIES {
+            return check_base_copy(path, path_to_here);
         } else if is_routine(parent, name) {
             return Some(Ignored::Routine(path_to_here));
         } else if path_to_here.len() > MAX_PATH_LEN {
@@ -42,6 +47,19 @@ pub(super) fn check(path: &str) -> Option<Ignored<'_>> {
     }
 
     None
+}
+
+/// Checks a path in `dir`, the directory of the base copies. Only the layout is read there.
+fn check_base_copy<'a>(path: &'a str, dir: &'a str) -> Option<Ignored<'a>> {
+    let names: Vec<&str> = path[dir.len()..].split('/').skip(1).take(3).collect();
+
+    match names[..] {
+        _ if path.len() > MAX_PATH_LEN => Some(Ignored::Routine(dir)),
+        [] | [LAYOUT_FILE | "exercises"] => None,
+        ["exercises", topic] if topic != ".." => None,
+        ["exercises", _, exercise] => Some(Ignored::BaseCopy(exercise)),
+        _ => Some(Ignored::Routine(dir)),
+    }
 }
 
 /// Returns whether an entry is something that tools create, which can never be part of an answer.

@@ -112,6 +112,9 @@ impl<'a> Reader<'a> {
             None => return Ok(Some(path)),
             Some(Ignored::Routine(name)) => self.contents.routine.insert(name.into()),
             Some(Ignored::Hidden(name)) => self.contents.hidden.insert(name.into()),
+            Some(Ignored::BaseCopy(exercise)) => {
+                self.contents.installed.insert(exercise.into());
+            }
             Some(Ignored::Invalid(reason)) => {
                 const MAX_WIDTH: usize = 60;
                 let short_path = console::truncate_str(&path, MAX_WIDTH, "...");

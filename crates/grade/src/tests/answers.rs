@@ -100,3 +100,22 @@ fn a_link_is_named_but_the_usual_tool_files_need_no_note() {
     let report = class.dry_run();
     assert!(report.starts_with(expected), "{report}");
 }
+
+#[test]
+fn an_exercise_that_was_never_installed_is_not_started_and_any_other_is_missing() {
+    let class = Fixture::new();
+    let released_layout = "accepted = []\nconfigured = []\n";
+    let layout = format!("{released_layout}on_demand = true\n");
+    let layout = (".backlings/laid/minimal.toml", layout.as_str());
+    let base_copy = format!(".backlings/laid/{FILE}");
+    let pass = (".backlings/progress.toml", "[done.first]\n");
+
+    class.zip("deleted.zip", &[layout, (&base_copy, STUB)]);
+    class.zip("released.zip", &[(layout.0, released_layout)]);
+    class.zip("uncommitted.zip", &[layout, pass]);
+    class.zip("unopened.zip", &[layout, ("README.md", "")]);
+
+    let report = class.dry_run();
+    assert_eq!(report.matches("first: missing").count(), 3, "{report}");
+    assert_has_all(&report, &["unopened.zip\n    first: not started"]);
+}

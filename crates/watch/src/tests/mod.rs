@@ -3,16 +3,18 @@
 
 #[path = "../../../workspace/src/fixture/learner.rs"]
 mod learner;
+mod on_demand;
 mod watching;
 
 use std::collections::BTreeMap;
 use std::fs;
 
 use backlings_base::fs_util::{list_files, write};
+use backlings_course::FULL_ROADMAP;
 use backlings_progress::{Direction, OperationKind, Store};
 use backlings_study::week::next_exercises;
-use backlings_study::{Sequence, current_names};
-use backlings_workspace::rewind;
+use backlings_study::{Sequence, current_names, follow_sequence};
+use backlings_workspace::{rewind, setup};
 use seeded::Rng;
 
 use crate::keybindings::Key;
@@ -39,6 +41,10 @@ enum Step {
     GoOn,
     Restart,
     Merge,
+    /// Starts watch mode at an exercise.
+    Open(&'static str),
+    /// Switches to a roadmap, and starts watch mode again.
+    Follow(&'static str),
 }
 
 impl Step {
@@ -72,8 +78,7 @@ struct Model {
 }
 
 impl Model {
-    fn new() -> Self {
-        let learner = Learner::new();
+    fn new(learner: Learner) -> Self {
         Self {
             laptop: copy_of_progress(&learner),
             watching: Watching::start(learner),
@@ -102,7 +107,7 @@ impl Model {
     fn play(&mut self, step: Step, rng: &mut Rng) {
         self.steps.push(step);
         let results_before = self.results();
-        let code_before = ["one", "plain"].map(|name| (name, self.learner().code(name)));
+        let code_before = ["one", "plain"].map(|name| (name, self.code_if_installed(name)));
         let undoes_take = step == Step::Undo && self.next_undo() == Some(OperationKind::Take);
 
         self.perform(step, rng);
@@ -114,10 +119,18 @@ impl Model {
 
         let is_edit = matches!(step, Step::PassPart | Step::PassExercise | Step::BreakPart);
         for (name, code) in code_before {
-            if !is_edit && code != self.learner().code(name) && code.contains(OWN_MARK) {
+            if !is_edit && code.contains(OWN_MARK) && code != self.learner().code(name) {
                 self.assert_is_saved(&code);
             }
         }
+    }
+
+    fn code_if_installed(&self, name: &str) -> String {
+        let learner = self.learner();
+        if learner.context.sources(learner.exercise(name)).is_err() {
+            return String::new();
+        }
+        learner.code(name)
     }
 
     fn perform(&mut self, step: Step, rng: &mut Rng) {
@@ -136,7 +149,10 @@ impl Model {
             Step::TakePart if is_stage => learner.take(&place, part),
             Step::TakeStage if is_stage => learner.take(&place, None),
             Step::TakePart | Step::TakeStage => {}
-            Step::Reset(name) => learner.reset(name),
+            Step::Reset(name) => {
+                setup::installed_exercise(&learner.context, Some(name)).unwrap();
+                learner.reset(name);
+            }
             Step::ResetPart => {
                 // This is rejected if all parts have passed, or the last one passed on the laptop.
                 let (copy, store) = learner.editing(&place);
@@ -148,6 +164,16 @@ impl Model {
             Step::GoOn => self.watching.press(Key::Char('n')),
             Step::Restart => self.watching.restart(),
             Step::Merge => self.merge(rng),
+            Step::Open(name) => self.watching.open(name),
+            Step::Follow(roadmap) => {
+                let context = &mut learner.context;
+                let result = context.store.update(|progress| {
+                    progress.set_roadmap(roadmap);
+                    follow_sequence(&context.course, progress);
+                });
+                result.unwrap();
+                self.watching.restart();
+            }
         }
     }
 
@@ -208,7 +234,11 @@ impl Model {
         let next_steps = next_exercises(&learner.context.course, progress);
         let Some(next) = next_steps.first() else {
             let is_over = |name: &&str| progress.has_passed_own_tests(name);
-            assert!(EXERCISES.iter().all(is_over), "after {:?}", self.steps);
+            let sequence = Sequence::of(&learner.context.course, progress);
+            let mut names = EXERCISES
+                .iter()
+                .filter(|name| progress.roadmap == FULL_ROADMAP || sequence.contains(name));
+            assert!(names.all(is_over), "after {:?}", self.steps);
             return;
         };
 
@@ -286,7 +316,7 @@ fn copy_of_progress(learner: &Learner) -> Store {
 #[test]
 fn watch_mode_and_the_commands_agree_and_nothing_is_lost() {
     seeded::cases(CASES, |rng| {
-        let mut model = Model::new();
+        let mut model = Model::new(Learner::new());
         for _ in 0..STEPS {
             model.play(Step::random(rng), rng);
         }

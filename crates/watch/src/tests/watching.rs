@@ -8,7 +8,7 @@ use backlings_judge::Verdict;
 use backlings_progress::{Progress, Store};
 use backlings_study::exercise_to_resume;
 use backlings_ui::{Size, Style};
-use backlings_workspace::answers;
+use backlings_workspace::{answers, setup};
 
 use super::learner::{Learner, PARTS};
 use crate::effects::mode::Mode;
@@ -29,7 +29,7 @@ pub(super) struct Watching {
 
 impl Watching {
     pub(super) fn start(learner: Learner) -> Self {
-        let (list, session, effects) = new_session(&learner);
+        let (list, session, effects) = new_session(&learner, None);
         let mut watching = Self {
             last_progress: learner.progress().clone(),
             last_code: None,
@@ -42,10 +42,18 @@ impl Watching {
     }
 
     pub(super) fn restart(&mut self) {
+        self.restart_at(None);
+    }
+
+    pub(super) fn open(&mut self, name: &str) {
+        self.restart_at(Some(name));
+    }
+
+    fn restart_at(&mut self, named: Option<&str>) {
         let context = &mut self.learner.context;
         context.store = Store::open(&context.workspace.state()).unwrap().0;
 
-        let (list, session, effects) = new_session(&self.learner);
+        let (list, session, effects) = new_session(&self.learner, named);
         self.list = list;
         self.session = session;
         self.perform(effects);
@@ -112,7 +120,11 @@ impl Watching {
         let mut verdicts = Vec::new();
         for effect in effects {
             match effect {
-                Effect::Watch(item) => self.send_details(item),
+                Effect::Watch(item) => {
+                    let name = &self.list.exercise(item).name;
+                    setup::installed_exercise(&self.learner.context, Some(name)).unwrap();
+                    self.send_details(item);
+                }
                 Effect::SetCurrent(item) => {
                     let name = &self.list.exercise(item).name;
                     let store = &mut self.learner.context.store;
@@ -175,9 +187,12 @@ fn listing(learner: &Learner, start: Option<&str>) -> (Arc<ExerciseList>, Listin
     reload::list(Arc::new(course), learner.progress(), &mode, start).unwrap()
 }
 
-fn new_session(learner: &Learner) -> (Arc<ExerciseList>, Session, Vec<Effect>) {
-    let start = exercise_to_resume(&learner.context.course, learner.progress());
-    let (list, listing) = listing(learner, start.as_deref());
+fn new_session(
+    learner: &Learner,
+    named: Option<&str>,
+) -> (Arc<ExerciseList>, Session, Vec<Effect>) {
+    let place = exercise_to_resume(&learner.context.course, learner.progress());
+    let (list, listing) = listing(learner, named.or(place.as_deref()));
 
     let (session, effects) = Session::new(Start {
         course_name: "Test".into(),

@@ -9,7 +9,8 @@ use crate::{Context, WorkingCopy, Workspace, files};
 
 /// Returns whether this version's code differs from what it began from, or can't be read.
 pub fn has_changes(context: &Context, version: &Exercise) -> bool {
-    if files::is_left_out(&context.workspace, version) {
+    // A stage's code is in its project, which is there from the start.
+    if !version.is_stage() && files::is_left_out(&context.workspace, version) {
         return false;
     }
     if TicketRepository::of(context, version).is_some_and(|ticket| ticket.is_new()) {

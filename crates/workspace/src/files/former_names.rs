@@ -1,5 +1,7 @@
 //! Finds files, hashes and snapshots under the names that an exercise had before the course renamed it.
 
+use std::collections::HashMap;
+
 use backlings_base::fs_util::entries;
 use backlings_course::{Course, Exercise, File, Runner};
 use backlings_judge::Sources;
@@ -81,7 +83,12 @@ pub(crate) fn renamed<'t>(
         return Vec::new();
     }
 
-    let installed_as = |name: &String| installed_dirs.iter().find(|dir| exercise_name(dir) == name);
+    let mut dirs_by_name = HashMap::new();
+    for dir in &installed_dirs {
+        dirs_by_name.entry(exercise_name(dir)).or_insert(dir);
+    }
+
+    let installed_as = |name: &String| dirs_by_name.get(name.as_str()).copied();
     let mut renamed = Vec::new();
     for exercise in missing_exercises {
         let mut names = std::iter::once(&exercise.name).chain(&exercise.aliases);

@@ -76,6 +76,10 @@ pub(crate) fn versions_in(
     shared_dir: &str,
 ) -> Vec<Exercise> {
     let layout = layout(workspace);
+    if layout.is_on_demand() && !workspace.base_dir(shared_dir).is_dir() {
+        return Vec::new();
+    }
+
     let belongs = |version: &&Exercise| {
         let subdirectory = version.subdirectory().unwrap_or_default();
         let base = workspace.base_dir(shared_dir).join(subdirectory);
@@ -92,7 +96,8 @@ pub(crate) fn versions_in(
     versions
 }
 
-/// Returns all versions of all exercises that belong in this workspace.
+/// Returns all versions of all exercises that belong in this workspace, apart from the
+/// [required](super::required) ones that it doesn't have yet.
 pub(crate) fn versions(workspace: &Workspace, course: &Course) -> Vec<Exercise> {
     let exercises = course.exercises().iter();
     exercises

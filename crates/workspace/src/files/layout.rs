@@ -9,10 +9,13 @@ use backlings_base::fs_util::create_parent;
 use backlings_base::logging::LogError;
 use backlings_course::python::HELPER_PARTS;
 use backlings_course::{Exercise, Language};
-use backlings_progress::{Languages, write_atomically};
+use backlings_progress::{Languages, toml_sides, write_atomically};
 use serde::{Deserialize, Serialize};
 
 use crate::Workspace;
+
+/// The name of the file, among the base copies, that makes a workspace a minimal one.
+pub const LAYOUT_FILE: &str = "minimal.toml";
 
 /// How much of the course a workspace contains. This is chosen when the workspace is created.
 #[derive(Clone, PartialEq)]
@@ -20,19 +23,44 @@ pub(crate) enum Layout {
     /// Every exercise and the cargo packages, whatever the learner's languages are.
     Full,
     /// Only the learner's languages, and the versions that they have asked for.
-    Minimal(InstalledLanguages),
+    Minimal(MinimalLayout),
 }
 
-/// The languages of a minimal workspace. None is ever removed.
+/// What a minimal workspace installs. No language is ever removed.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct InstalledLanguages {
+pub(crate) struct MinimalLayout {
     /// The languages that the learner has accepted at some point.
     accepted: BTreeSet<Language>,
     /// The languages that the workspace is configured for, even if only one exercise uses them.
     pub(crate) configured: BTreeSet<Language>,
+    /// Whether an exercise is left out until it is [required](super::required) or opened, even in
+    /// those languages. Releases up to 0.17 ignore this key.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    on_demand: bool,
 }
 
-impl InstalledLanguages {
+impl MinimalLayout {
+    pub(crate) fn on_demand() -> Self {
+        Self {
+            on_demand: true,
+            ..Self::default()
+        }
+    }
+
+    /// A corrupted file has no languages, so the next command adds the learner's again.
+    fn parse(text: &str) -> Self {
+        if let Some(layout) = toml::from_str(text).log_error("parsing the layout") {
+            return layout;
+        }
+
+        // Git repeats a key if two computers have added different languages.
+        let our_side = toml_sides(text).and_then(|[ours, _]| toml::from_str::<Self>(&ours).ok());
+        Self {
+            on_demand: our_side.is_some_and(|it| it.on_demand),
+            ..Self::default()
+        }
+    }
+
     /// Adds the learner's languages.
     pub(crate) fn with(mut self, languages: &Languages) -> Self {
         self.accepted.extend(languages.accepted());
@@ -43,7 +71,12 @@ impl InstalledLanguages {
 }
 
 impl Layout {
-    /// Returns whether a selected version in this language is installed without being asked for.
+    pub(crate) fn is_on_demand(&self) -> bool {
+        matches!(self, Self::Minimal(it) if it.on_demand)
+    }
+
+    /// Returns whether the workspace's exercises get their selected version in this language without
+    /// being asked for it.
     pub(crate) fn includes(&self, language: Language) -> bool {
         match self {
             Self::Full => true,
@@ -86,31 +119,28 @@ impl Layout {
 
 pub(crate) fn layout(workspace: &Workspace) -> Layout {
     match fs::read(layout_path(workspace)) {
-        // If the file is corrupted or unreadable, the next command adds the learner's languages again.
-        Ok(bytes) => Layout::Minimal(
-            toml::from_slice(&bytes)
-                .log_error("parsing the layout")
-                .unwrap_or_default(),
-        ),
+        Ok(bytes) => Layout::Minimal(MinimalLayout::parse(&String::from_utf8_lossy(&bytes))),
         Err(error) if matches!(error.kind(), NotFound | NotADirectory) => Layout::Full,
-        Err(_) => Layout::Minimal(InstalledLanguages::default()),
+        Err(_) => Layout::Minimal(MinimalLayout::default()),
     }
 }
 
-/// Marks the workspace as a minimal one with these languages.
-pub(crate) fn save_layout(
-    workspace: &Workspace,
-    languages: &InstalledLanguages,
-) -> anyhow::Result<()> {
+/// Returns whether a workspace whose [`LAYOUT_FILE`] has this text installs its exercises on demand.
+pub fn installs_on_demand(text: &str) -> bool {
+    MinimalLayout::parse(text).on_demand
+}
+
+/// Marks the workspace as a minimal one.
+pub(crate) fn save_layout(workspace: &Workspace, layout: &MinimalLayout) -> anyhow::Result<()> {
     let path = layout_path(workspace);
-    let text = toml::to_string(languages)?;
+    let text = toml::to_string(layout)?;
 
     create_parent(&path)?;
     Ok(write_atomically(&path, text.as_bytes())?)
 }
 
 fn layout_path(workspace: &Workspace) -> PathBuf {
-    workspace.base_dir("minimal.toml")
+    workspace.base_dir(LAYOUT_FILE)
 }
 
 /// Returns whether a provided file only imports the module from the [shared kit](python_kit).
@@ -129,5 +159,16 @@ mod tests {
         assert!(layout(&workspace) == Layout::Full);
         fs::create_dir_all(layout_path(&workspace)).unwrap();
         assert!(layout(&workspace) != Layout::Full);
+    }
+
+    #[test]
+    fn installing_on_demand_is_optional_and_survives_a_merge() {
+        let released = "accepted = [\"rust\"]\nconfigured = [\"rust\"]\n";
+        let layout = MinimalLayout::parse(released);
+        assert!(!layout.on_demand);
+        assert_eq!(toml::to_string(&layout).unwrap(), released);
+
+        let merged = format!("{released}configured = [\"go\"]\non_demand = true\n");
+        assert!(MinimalLayout::parse(&merged) == MinimalLayout::on_demand());
     }
 }

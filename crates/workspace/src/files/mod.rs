@@ -13,10 +13,12 @@ mod originals;
 mod overwrite;
 mod presence;
 mod replaced;
+mod required;
 mod seed;
 
 pub use course_release::{is_newer_than, older_course_warning};
 pub use installed::explain_missing;
+pub use layout::{LAYOUT_FILE, installs_on_demand};
 pub use originals::PYTHON_KIT;
 pub use overwrite::Saved;
 pub use presence::{Absence, Presence};
@@ -43,11 +45,12 @@ pub(crate) use generated::{
 pub(crate) use installed::{
     can_install, is_installed, is_left_out, missing_versions, versions, versions_in,
 };
-pub(crate) use layout::{InstalledLanguages, Layout, is_forwarder, layout, save_layout};
+pub(crate) use layout::{Layout, MinimalLayout, is_forwarder, layout, save_layout};
 pub(crate) use originals::{StartingFiles, course_files, starting_files};
 pub(crate) use overwrite::{EDITED_TESTS, FORMATTING, delete, failed, snapshot_entries};
 pub(crate) use replaced::{
     FormerCode, FormerFile, Replaced, ReplacedFiles, ReplacedProject, Version, files_hash,
     is_plain_path,
 };
+pub(crate) use required::required_versions;
 pub(crate) use seed::{read_seed, with_new_seed};

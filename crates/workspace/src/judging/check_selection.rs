@@ -27,10 +27,20 @@ pub fn narrow_check(
 ) -> anyhow::Result<CheckSelection> {
     let progress = context.store.progress();
 
-    let other_languages = labs::remove_unless_requested(&mut selected, filters, |exercise| {
+    let left_out = labs::remove_unless_requested(&mut selected, filters, |exercise| {
         files::is_left_out(&context.workspace, exercise)
             || is_for_other_learners(progress, exercise)
     });
+    let is_on_demand = files::layout(&context.workspace).is_on_demand();
+    let (unopened, other_languages): (Vec<_>, Vec<_>) = left_out
+        .into_iter()
+        .partition(|it| is_on_demand && progress.languages.version_of(it).is_some());
+    if !unopened.is_empty() {
+        let exercises = count(unopened.len(), "exercise");
+        on_note(format!(
+            "not checked: {exercises} outside your roadmap that you haven't opened"
+        ));
+    }
     if !other_languages.is_empty() {
         let exercises = count(other_languages.len(), "exercise");
         on_note(format!("not checked: {exercises} outside your languages"));

@@ -386,10 +386,14 @@ pub fn join_group(copy: WorkingCopy<'_>, verdict: &Verdict) -> Vec<String> {
     }
 
     // A failure only affects the editor, and the next verdict tries again.
-    CargoPackages::new(copy.workspace, copy.course)
+    let packages = CargoPackages::new(copy.workspace, copy.course);
+    let added = packages
+        .add_target(copy.exercise)
+        .log_error("adding the exercise to its package");
+    let activated = packages
         .activate(copy.course.group(copy.exercise))
-        .log_error("activating the dependency group")
-        .unwrap_or_default()
+        .log_error("activating the dependency group");
+    added.into_iter().chain(activated).flatten().collect()
 }
 
 /// Records a pass, credits the earlier stages that it proves, and advances to the next exercise.

@@ -12,7 +12,7 @@ use backlings_study::roadmap_migration;
 
 use super::git_rules::add_git_rules;
 use super::go_tickets;
-use crate::{Context, answers, languages, setup};
+use crate::{Context, answers, files, languages, setup};
 
 type Step = fn(&mut Context) -> anyhow::Result<()>;
 
@@ -171,10 +171,13 @@ fn from_former_roadmaps(context: &mut Context) -> anyhow::Result<()> {
     );
     let root = context.workspace.root();
     let former_progress = context.store.progress().clone();
+    let is_on_demand = files::layout(&context.workspace).is_on_demand();
     let was_offered = |exercise: &Exercise| {
         let is_new_ticket = revision <= go_tickets::LAST_REVISION_WITHOUT
             && go_tickets::was_optional(&former_progress, exercise);
-        root.join(exercise.shared_dir()).is_dir() && !is_new_ticket
+        let was_available = root.join(exercise.shared_dir()).is_dir()
+            || (is_on_demand && former_progress.languages.version_of(exercise).is_some());
+        was_available && !is_new_ticket
     };
     let result = context.store.update(|progress| {
         roadmap_migration::migrate(course, progress, &former_roadmaps, was_offered)

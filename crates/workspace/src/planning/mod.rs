@@ -9,8 +9,8 @@ mod skip;
 
 pub use agenda::{agenda, resume_schedule, schedule};
 pub use interview_plan::{adapt_plan, plan_status, rebuild_active_plan, rebuild_plan};
-pub use roadmap_page::{refresh_index, write_index};
 pub use selection::{own_filter, select, unfinished};
 pub use skip::{marked_as_skipped, select_to_skip, set_skipped, skipping_leaves_nothing};
 
-pub(crate) use roadmap_page::INDEX;
+pub use roadmap_page::{refresh_index, write_index};
+pub(crate) use roadmap_page::{INDEX, is_index_current};

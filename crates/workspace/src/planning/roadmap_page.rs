@@ -224,29 +224,25 @@ fn link(text: &str, path: &str) -> String {
     format!("[{}]({})", escape_markdown(text), path.replace(' ', "%20"))
 }
 
-/// Brings the index up to date if the progress has changed since it was written. That takes one small
-/// read otherwise. Returns a note if the learner's changes to it were saved.
-///
-/// # Errors
-/// Fails if the index is outdated and can't be written.
+/// Returns whether the progress is unchanged since the index was written.
+pub(crate) fn is_index_current(workspace: &Workspace, store: &Store) -> bool {
+    let written_version = fs::read_to_string(workspace.state().join(VERSION_FILE));
+    written_version.is_ok_and(|version| version == store.version())
+}
+
+/// Calls [`write_index`] if the progress has changed.
 pub fn refresh_index(
     workspace: &Workspace,
     course: &Course,
     store: &Store,
 ) -> anyhow::Result<Vec<String>> {
-    let written_version = fs::read_to_string(workspace.state().join(VERSION_FILE));
-    if written_version.is_ok_and(|version| version == store.version()) {
+    if is_index_current(workspace, store) {
         return Ok(Vec::new());
     }
-
-    log::debug!("{INDEX} is outdated, because the progress has changed");
     write_index(workspace, course, store)
 }
 
-/// Like [`refresh_index`], for when the course or its selected versions may have changed.
-///
-/// # Errors
-/// See [`refresh_index`].
+/// Brings the index up to date. Returns a note if the learner's changes to it were saved.
 pub fn write_index(
     workspace: &Workspace,
     course: &Course,

@@ -92,7 +92,7 @@ pub(crate) fn config_files(workspace: &Workspace) -> Vec<(&'static str, String)>
         (SETTINGS, editor_settings(workspace, &language_settings)),
         (".vscode/extensions.json", extensions),
         (".gitignore", gitignore(&layout)),
-        (".gitattributes", [ATTRIBUTES, rules::MERGES].concat()),
+        (".gitattributes", gitattributes(&layout)),
     ]);
     files
 }
@@ -116,6 +116,14 @@ pub(crate) fn write_config_file(workspace: &Workspace, file: File) -> anyhow::Re
         "update",
         &is_base,
     )?)
+}
+
+fn gitattributes(layout: &Layout) -> String {
+    let mut text = [ATTRIBUTES, rules::MERGES].concat();
+    if layout.is_on_demand() {
+        text += rules::ON_DEMAND_MERGES;
+    }
+    text
 }
 
 fn gitignore(layout: &Layout) -> String {

@@ -11,19 +11,30 @@ use backlings_base::paths::resolved;
 use backlings_course::Course;
 use backlings_course::project::PROJECTS;
 use backlings_judge::editor_files::AGENTS;
-use backlings_progress::{Languages, Store};
+use backlings_progress::{Activity, Languages, Progress, Store};
 
 use super::assistants;
-use super::cargo::parent_workspace;
+use super::cargo::{OldPackages, parent_workspace};
 use super::config_files::config_files;
 use super::go_module::GO_KIT;
 use super::install::install_shared_files;
 use super::readmes::{README, add_readme, install_topic_readmes};
-use crate::files::{self, InstalledLanguages, PYTHON_KIT};
+use crate::files::{self, MinimalLayout, PYTHON_KIT};
 use crate::git::{create_repository_if_needed, record_repository_choice};
 use crate::planning::{self, INDEX};
 use crate::projects::{self, StartsDir};
 use crate::{STATE, Workspace, answers};
+
+/// How much of the course a new workspace has. Whatever it lacks is installed when it is opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Extent {
+    /// Every exercise.
+    Course,
+    /// The exercises in the learner's languages.
+    Languages,
+    /// The exercises that the learner's roadmap and other choices require.
+    Roadmap,
+}
 
 /// Options for [`init`].
 #[derive(Clone, Debug)]
@@ -34,8 +45,8 @@ pub struct InitOptions {
     pub git: bool,
     /// The learner's languages, whose versions must be selected in the course.
     pub languages: Languages,
-    /// Whether to install only the exercises in those languages.
-    pub minimal: bool,
+    /// The exercises to install.
+    pub extent: Extent,
 }
 
 impl InitOptions {
@@ -45,8 +56,13 @@ impl InitOptions {
             roadmap: roadmap.into(),
             git: false,
             languages: Languages::default(),
-            minimal: false,
+            extent: Extent::Course,
         }
+    }
+
+    fn apply_to(&self, progress: &mut Progress) {
+        progress.languages = self.languages.clone();
+        progress.set_roadmap(&self.roadmap);
     }
 }
 
@@ -142,16 +158,16 @@ fn clean_up(dir: &Path) {
 fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, anyhow::Error> {
     let workspace = Workspace::at(dir);
     let languages = &options.languages;
-    if options.minimal {
-        files::save_layout(&workspace, &InstalledLanguages::default().with(languages))?;
+    let minimal_layout = match options.extent {
+        Extent::Course => None,
+        Extent::Languages => Some(MinimalLayout::default()),
+        Extent::Roadmap => Some(MinimalLayout::on_demand()),
+    };
+    if let Some(layout) = minimal_layout {
+        files::save_layout(&workspace, &layout.with(languages))?;
     }
 
-    let versions = files::versions(&workspace, course);
-    for exercise in &versions {
-        for file in files::course_files(&workspace, course, exercise)? {
-            files::install_file(&workspace, exercise, &file)?;
-        }
-    }
+    install_exercises(&workspace, course, options)?;
     install_starters(&workspace, course, languages)?;
     install_topic_readmes(&workspace, course)?;
     fs::create_dir_all(dir.join("exercises"))?;
@@ -159,7 +175,7 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
 
     install_configuration(&workspace, course)?;
     add_readme(&workspace)?;
-    install_shared_files(&workspace, course)?;
+    install_shared_files(&workspace, course, OldPackages::Remove)?;
     // An empty record shows that the workspace needs no migration from 0.12.
     answers::mark_as_inactive(&workspace, course, [])?;
     files::record_installed(&workspace, course)?;
@@ -180,6 +196,24 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
         git: matches!(has_new_repository, Ok(true)),
         git_error: has_new_repository.err().map(|error| format!("{error:#}")),
     })
+}
+
+fn install_exercises(
+    workspace: &Workspace,
+    course: &Course,
+    options: &InitOptions,
+) -> anyhow::Result<()> {
+    let mut progress = Progress::default();
+    options.apply_to(&mut progress);
+
+    let versions = files::versions(workspace, course);
+    let required = files::required_versions(workspace, course, &progress, &Activity::default());
+    for version in versions.iter().chain(required) {
+        for file in files::course_files(workspace, course, version)? {
+            files::install_file(workspace, version, &file)?;
+        }
+    }
+    Ok(())
 }
 
 fn install_starters(
@@ -227,8 +261,7 @@ fn create_progress(
     store.update(|progress| {
         progress.roadmap_revision = (revision > 0).then_some(revision);
         progress.course = source.clone();
-        progress.languages = options.languages.clone();
-        progress.set_roadmap(&options.roadmap);
+        options.apply_to(progress);
         backlings_study::restart_sequence(course, progress);
     })?;
     Ok(store)

@@ -1,11 +1,15 @@
 //! Installs the versions of exercises that the workspace's [`Layout`] calls for, and those that the
 //! learner asks for. Existing files are never changed, and a version is never removed.
 
+use std::fs;
+
 use anyhow::Context as _;
+use backlings_base::fs_util::{create_parent, write};
+use backlings_base::logging::LogError;
 use backlings_course::{Course, Exercise, File, Runner};
 use backlings_progress::Progress;
 
-use super::cargo::CargoPackages;
+use super::cargo::{CargoPackages, OldPackages};
 use super::config_files::update_config_files;
 use super::go_module::install_go_module;
 use super::python_kit::install_python_kit;
@@ -42,6 +46,7 @@ pub(crate) fn add_languages(
     if new_languages == old_languages || files::is_newer_than(workspace, course) {
         return Ok(());
     }
+    let _lock = lock(workspace);
     files::save_layout(workspace, &new_languages)?;
 
     log::info!("installing the exercises in the learner's new languages");
@@ -61,7 +66,8 @@ pub(crate) fn add_languages(
     configure(workspace, course)
 }
 
-/// Installs a version that the learner has asked for, if the workspace was created without it.
+/// Installs a version that the learner has asked for, if the workspace has never had it. Files that
+/// they have deleted stay deleted.
 ///
 /// # Errors
 /// Fails if a course file is unreadable or the workspace isn't writable.
@@ -81,6 +87,11 @@ pub(crate) fn install(
     course: &Course,
     versions: &[&Exercise],
 ) -> anyhow::Result<()> {
+    if versions.is_empty() {
+        return Ok(());
+    }
+
+    let _lock = lock(workspace);
     for version in versions {
         log::info!("installing {}", version.dir());
         let files = files::starting_files(WorkingCopy::new(workspace, course, version))?.files;
@@ -88,7 +99,6 @@ pub(crate) fn install(
     }
 
     if let Layout::Minimal(mut languages) = files::layout(workspace)
-        && !versions.is_empty()
         && !files::is_newer_than(workspace, course)
     {
         let written = versions.iter().filter_map(|it| it.needs().writes);
@@ -101,7 +111,38 @@ pub(crate) fn install(
     Ok(())
 }
 
+/// Waits for any other installation, because watch mode follows a new roadmap while the command that
+/// chose it is still running. A file system without locks does without.
+fn lock(workspace: &Workspace) -> Option<fs::File> {
+    let path = workspace.state().join("cache/installing.lock");
+    let file = create_parent(&path).and_then(|()| fs::File::create(&path));
+    let locked = file.and_then(|file| file.lock().map(|()| file));
+    locked.log_error("locking the workspace for an installation")
+}
+
+/// Moves a version's directory into place all at once, so that watch mode doesn't mistake its files for
+/// the learner's saves.
+fn add_directory(workspace: &Workspace, version: &Exercise, files: &[File]) -> std::io::Result<()> {
+    let staging_dir = workspace.state().join("cache/installing");
+    if staging_dir.exists() {
+        fs::remove_dir_all(&staging_dir)?;
+    }
+    for file in files {
+        let bytes = files::with_new_seed(workspace, version, file).bytes;
+        write(&staging_dir.join(&file.name), bytes)?;
+    }
+
+    let dir = workspace.dir(version);
+    create_parent(&dir)?;
+    fs::rename(staging_dir, dir)
+}
+
 fn add_files(workspace: &Workspace, version: &Exercise, files: Vec<File>) -> anyhow::Result<()> {
+    if workspace.dir(version).symlink_metadata().is_err() {
+        // If this fails, the files are written one by one.
+        add_directory(workspace, version, &files).log_error("adding an exercise's directory");
+    }
+
     for file in files {
         let path = workspace.dir(version).join(&file.name);
         let failed = || format!("cannot install {}", workspace.display_path(&path));
@@ -118,7 +159,7 @@ fn add_files(workspace: &Workspace, version: &Exercise, files: Vec<File>) -> any
 fn configure(workspace: &Workspace, course: &Course) -> anyhow::Result<()> {
     update_config_files(workspace)?;
     install_topic_readmes(workspace, course)?;
-    install_shared_files(workspace, course).map(drop)
+    install_shared_files(workspace, course, OldPackages::Keep).map(drop)
 }
 
 /// Writes what the installed versions need in order to run without backlings. Returns notes
@@ -126,6 +167,7 @@ fn configure(workspace: &Workspace, course: &Course) -> anyhow::Result<()> {
 pub(crate) fn install_shared_files(
     workspace: &Workspace,
     course: &Course,
+    old_packages: OldPackages,
 ) -> anyhow::Result<Vec<String>> {
     let layout = files::layout(workspace);
     let mut notes = Vec::new();
@@ -136,8 +178,9 @@ pub(crate) fn install_shared_files(
         }
         match runner {
             Runner::Rust => {
-                CargoPackages::new(workspace, course).install_kit()?;
-                notes.extend(CargoPackages::new(workspace, course).write_packages()?);
+                let packages = CargoPackages::new(workspace, course);
+                packages.install_kit()?;
+                notes.extend(packages.write_packages(old_packages)?);
             }
             Runner::Python if layout == Layout::Full => {}
             Runner::Python => notes.extend(install_python_kit(workspace, course)?),

@@ -15,8 +15,8 @@ use jiff::Timestamp;
 
 use crate::files::{self, Contents};
 use crate::projects::{self, StartsDir};
-use crate::setup::{self, ConfigChange};
-use crate::{Context, STATE, Workspace, answers, planning};
+use crate::setup::{self, ConfigChange, OldPackages};
+use crate::{BASE_COPIES, Context, STATE, Workspace, answers, planning};
 use renames::rename;
 
 pub use relocate_course::{belongs_to, find_course};
@@ -125,7 +125,7 @@ impl fmt::Display for Change {
             }
             Self::MergeText(target) => {
                 let path = paths::shown(&target.path);
-                let stub = paths::shown(format!("{STATE}/laid/{}", target.path));
+                let stub = paths::shown(format!("{STATE}/{BASE_COPIES}/{}", target.path));
                 write!(
                     f,
                     "merge     {path} (keeps your code, although the new stub's code differs; \
@@ -169,7 +169,7 @@ pub fn plan(context: &Context) -> anyhow::Result<Plan> {
         plan.changes
             .extend(config_change(workspace, path, text.as_bytes()));
     }
-    plan.changes.extend(plan_exercises(workspace, course)?);
+    plan.changes.extend(plan_exercises(context)?);
 
     let language = context.store.progress().languages.project();
     for starter in projects::missing_starters(workspace, course, language)? {
@@ -192,8 +192,11 @@ pub fn plan(context: &Context) -> anyhow::Result<Plan> {
 }
 
 /// Plans the changes to every exercise. A rename comes before the changes to that exercise's files.
-fn plan_exercises(workspace: &Workspace, course: &Course) -> anyhow::Result<Vec<Change>> {
+fn plan_exercises(context: &Context) -> anyhow::Result<Vec<Change>> {
+    let workspace = &context.workspace;
+    let course = &context.course;
     let renamed = files::renamed(workspace, course);
+    let required = required_versions(context)?;
 
     let mut changes = Vec::new();
     for exercise in course.exercises() {
@@ -206,7 +209,12 @@ fn plan_exercises(workspace: &Workspace, course: &Course) -> anyhow::Result<Vec<
             });
         }
 
-        for version in &files::versions_in(workspace, exercise, &installed_in) {
+        let mut versions = files::versions_in(workspace, exercise, &installed_in);
+        if versions.is_empty() && required.iter().any(|it| it.name == exercise.name) {
+            versions.push(exercise.clone());
+        }
+
+        for version in &versions {
             for file in files::course_files(workspace, course, version)? {
                 let name = file.name.clone();
                 match plan_file(workspace, version, &installed_in, file) {
@@ -217,6 +225,15 @@ fn plan_exercises(workspace: &Workspace, course: &Course) -> anyhow::Result<Vec<
         }
     }
     Ok(changes)
+}
+
+fn required_versions(context: &Context) -> anyhow::Result<Vec<&Exercise>> {
+    Ok(files::required_versions(
+        &context.workspace,
+        &context.course,
+        context.store.progress(),
+        &context.activity()?,
+    ))
 }
 
 /// Applies an update plan, and adds to `notes` where the learner's files were saved.
@@ -251,14 +268,19 @@ pub fn apply(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> any
         write(&workspace.base_dir(path), text)?;
     }
     // Refresh all base copies, including those of files that needed no change.
-    for exercise in &files::versions(workspace, course) {
+    let versions = files::versions(workspace, course);
+    for exercise in versions.iter().chain(required_versions(context)?) {
         for file in files::course_files(workspace, course, exercise)? {
             files::save_base_copy(workspace, exercise, &file)?;
         }
     }
 
     notes.extend(setup::install_topic_readmes(workspace, course)?);
-    notes.extend(setup::install_shared_files(workspace, course)?);
+    notes.extend(setup::install_shared_files(
+        workspace,
+        course,
+        OldPackages::Remove,
+    )?);
     setup::add_readme(workspace)?;
     notes.extend(planning::write_index(workspace, course, &context.store)?);
     files::record_installed(workspace, course)

@@ -419,7 +419,7 @@ impl Computer {
         assert!(progress.review.keys().all(|name| progress.is_done(name)));
 
         assert_eq!(
-            planning::refresh_index(workspace, course, store).unwrap(),
+            setup::refresh_roadmap(workspace, course, store).unwrap(),
             [""; 0]
         );
         let index = fs::read_to_string(workspace.root().join("ROADMAP.md")).unwrap();

@@ -15,6 +15,7 @@ mod lock_file;
 pub(super) mod packages;
 pub(super) mod parent_workspace;
 
+use std::collections::HashSet;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Component, Path, PathBuf};
@@ -22,11 +23,12 @@ use std::path::{Component, Path, PathBuf};
 use backlings_base::fs_util::{entries, move_to, write};
 use backlings_base::paths;
 use backlings_course::{Course, Exercise, File, Group};
+use backlings_progress::is_conflict_marker;
 
 use super::config_files::add_exercises_member;
 use crate::Workspace;
 use crate::files::{self, Contents, Layout};
-use packages::{GENERATED, LOCAL, Package, header, needs_registry, packages};
+use packages::{GENERATED, LOCAL, Package, header, lists, needs_registry, package_of, packages};
 
 /// The directory of the workspace members other than `exercises`.
 const PACKAGES: &str = "packages";
@@ -51,6 +53,15 @@ const TRACK_KIT: &str = "!/kit\n";
 /// An empty library, because cargo rejects both a package that has no targets and a `members` glob
 /// that matches nothing.
 const PLACEHOLDER: &str = "packages/empty.rs";
+
+/// What happens to the existing packages when the packages are written again.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OldPackages {
+    /// They gain the new exercises, and those that have joined stay in the learner's workspace.
+    Keep,
+    /// They are removed first, because a newer course may need crates that aren't on this machine.
+    Remove,
+}
 
 /// The cargo packages of a workspace, and the kit that they depend on.
 pub struct CargoPackages<'a> {
@@ -88,9 +99,8 @@ impl<'a> CargoPackages<'a> {
         })
     }
 
-    /// Writes all packages. Joined packages are removed, because a newer course may need crates
-    /// that aren't on this machine. Returns notes about the files that were saved.
-    pub(super) fn write_packages(&self) -> anyhow::Result<Vec<String>> {
+    /// Writes all packages. Returns notes about the files that were saved.
+    pub(super) fn write_packages(&self, old_packages: OldPackages) -> anyhow::Result<Vec<String>> {
         let workspace = self.workspace;
         let (registry_packages, offline_packages): (Vec<_>, Vec<_>) = self
             .packages()
@@ -99,11 +109,11 @@ impl<'a> CargoPackages<'a> {
 
         // This file is written last, so its absence means that the packages are incomplete.
         let _ = fs::remove_file(self.state_gitignore());
-        let _ = fs::remove_dir_all(workspace.state().join(PACKAGES));
-        let _ = fs::remove_dir_all(workspace.state().join(REGISTRY_WORKSPACE));
-
-        write(&workspace.state().join(PLACEHOLDER), b"")?;
-        self.write_launcher()?;
+        if old_packages == OldPackages::Remove {
+            let _ = fs::remove_dir_all(workspace.state().join(PACKAGES));
+            let _ = fs::remove_dir_all(workspace.state().join(REGISTRY_WORKSPACE));
+        }
+        write_changed(&workspace.state().join(PLACEHOLDER), b"")?;
 
         let mut notes = Vec::new();
         for package in &offline_packages {
@@ -125,19 +135,75 @@ impl<'a> CargoPackages<'a> {
                 let _ = writeln!(gitignore, "/{PACKAGES}/{}", package.name);
             }
         }
+
+        if registry_packages.iter().any(|it| self.is_outdated(it)) {
+            self.write_joined(&[])?;
+        }
+        self.write_launcher(offline_packages.iter().chain(&registry_packages))?;
         write(&self.state_gitignore(), gitignore.as_bytes())?;
         Ok(notes)
     }
 
+    /// Returns whether a package has joined, but lacks one of its exercises.
+    fn is_outdated(&self, package: &Package<'_>) -> bool {
+        let manifest = fs::read_to_string(self.manifest_path(PACKAGES, &package.name));
+        manifest.is_ok_and(|text| !package.exercises.iter().all(|it| lists(&text, it)))
+    }
+
+    fn manifest_path(&self, parent: &str, package: &str) -> PathBuf {
+        let dir = self.workspace.state().join(parent).join(package);
+        dir.join("Cargo.toml")
+    }
+
+    /// Adds an installed exercise to the packages that lack it. Git may have brought it from another
+    /// computer, or its installation may have been interrupted. Returns notes about the files that
+    /// were saved.
+    pub(crate) fn add_target(&self, exercise: &Exercise) -> anyhow::Result<Vec<String>> {
+        let package = package_of(self.course, exercise);
+        let member = match package.as_str() {
+            LOCAL => local_manifest(self.workspace),
+            name => self.manifest_path(PACKAGES, name),
+        };
+        // A package that hasn't joined is only in the registry workspace.
+        let manifest = fs::read_to_string(member)
+            .or_else(|_| fs::read_to_string(self.manifest_path(REGISTRY_WORKSPACE, &package)));
+
+        if manifest.is_ok_and(|text| lists(&text, exercise)) {
+            return Ok(Vec::new());
+        }
+        self.repair_packages()
+    }
+
+    /// Writes the packages of a workspace that installs its exercises on demand, in which they can
+    /// differ between computers. Returns notes about the files that were saved.
+    pub(crate) fn repair_packages(&self) -> anyhow::Result<Vec<String>> {
+        let layout = files::layout(self.workspace);
+        let may_differ = layout.is_on_demand() && layout.has_cargo();
+        if !may_differ || files::is_newer_than(self.workspace, self.course) {
+            return Ok(Vec::new());
+        }
+
+        log::info!("writing the cargo packages again");
+        self.write_packages(OldPackages::Keep)
+    }
+
     /// Writes the workspace's only binary, which is what `cargo run` starts.
-    fn write_launcher(&self) -> std::io::Result<()> {
+    fn write_launcher<'p>(
+        &self,
+        packages: impl Iterator<Item = &'p Package<'p>>,
+    ) -> std::io::Result<()> {
         let dir = self.workspace.state().join(PACKAGES).join("launcher");
         let target = "[[bin]]\nname = \"start-backlings\"\npath = \"main.rs\"\ntest = false\n";
-        write(
-            &dir.join("main.rs"),
-            include_str!("../../templates/launcher.rs.txt"),
-        )?;
-        write(&dir.join("Cargo.toml"), header("launcher") + target)
+        let mut manifest = header("launcher") + target;
+        if files::layout(self.workspace).is_on_demand() {
+            // rust-analyzer only looks for a new package when a manifest that it knows has changed.
+            manifest.push_str("\n# The packages of the installed exercises:\n");
+            manifest.extend(packages.map(|package| format!("# {}\n", package.name)));
+        }
+
+        let source = include_str!("../../templates/launcher.rs.txt");
+        write_changed(&dir.join("main.rs"), source)?;
+        write_changed(&dir.join("Cargo.toml"), manifest)
     }
 
     fn state_gitignore(&self) -> PathBuf {
@@ -189,12 +255,12 @@ impl<'a> CargoPackages<'a> {
         for exercise in &package.exercises {
             for file in &exercise.data {
                 let bytes = course.bundle().file(&exercise.dir(), file)?.bytes;
-                write(&dir.join(file), &bytes)?;
+                write_changed(&dir.join(file), &bytes)?;
             }
         }
 
         let manifest = package.manifest(course, exercises, "../../kit")?;
-        Ok(write(&dir.join("Cargo.toml"), manifest.as_bytes())?)
+        Ok(write_changed(&dir.join("Cargo.toml"), manifest.as_bytes())?)
     }
 
     fn write_registry_workspace(&self, packages: &[Package<'_>]) -> anyhow::Result<()> {
@@ -219,21 +285,21 @@ impl<'a> CargoPackages<'a> {
         // A file watcher can miss a file in a newly created directory, so create the record's
         // directory up front.
         let gitignore = self.joined_record().with_file_name(".gitignore");
-        write(&gitignore, b"/Cargo.toml\n")?;
+        write_changed(&gitignore, b"/Cargo.toml\n")?;
 
         let mut manifest = header(REGISTRY_WORKSPACE);
         for package in packages {
             let source = include_str!("../../templates/forward_test.rs.txt")
                 .replace("GROUP_NAME", &package.name);
             for Exercise { name, .. } in &package.exercises {
-                write(&dir.join(format!("forward/{name}.rs")), source.as_bytes())?;
+                write_changed(&dir.join(format!("forward/{name}.rs")), source.as_bytes())?;
                 let _ = write!(
                     manifest,
                     "[[test]]\nname = \"{name}\"\npath = \"forward/{name}.rs\"\nharness = false\n\n"
                 );
             }
         }
-        Ok(write(&dir.join("Cargo.toml"), manifest.as_bytes())?)
+        Ok(write_changed(&dir.join("Cargo.toml"), manifest.as_bytes())?)
     }
 
     /// Adds a dependency group to the learner's cargo workspace, so that rust-analyzer sees it. Its
@@ -251,7 +317,7 @@ impl<'a> CargoPackages<'a> {
         }
         if !self.state_gitignore().is_file() {
             // The first release had no `.backlings/apart`.
-            notes = self.write_packages()?;
+            notes = self.write_packages(OldPackages::Remove)?;
         }
 
         let in_group = |exercise: &Exercise| course.group(exercise).name == group.name;
@@ -327,8 +393,7 @@ impl<'a> CargoPackages<'a> {
     }
 
     fn has_joined(&self, package: &Package<'_>) -> bool {
-        let dir = self.workspace.state().join(PACKAGES).join(&package.name);
-        dir.join("Cargo.toml").is_file()
+        self.manifest_path(PACKAGES, &package.name).is_file()
     }
 
     /// Writes the newly joined packages and rewrites the previously joined ones.
@@ -406,6 +471,14 @@ impl<'a> CargoPackages<'a> {
     }
 }
 
+/// Leaves an identical file alone, so that cargo rebuilds nothing.
+fn write_changed(path: &Path, contents: impl AsRef<[u8]>) -> std::io::Result<()> {
+    if Contents::of(path).is(contents.as_ref()) {
+        return Ok(());
+    }
+    write(path, contents)
+}
+
 fn local_manifest(workspace: &Workspace) -> PathBuf {
     workspace.root().join(LOCAL_MANIFEST)
 }
@@ -429,6 +502,20 @@ pub(crate) fn write_manifest(
         write(path, text.as_bytes())?;
         return Ok(Vec::new());
     }
-    let manifest = File::new(LOCAL_MANIFEST, text);
-    Ok(files::write_generated(workspace, &[manifest], "update")?)
+
+    // Git may have brought the file from another computer, which had installed fewer exercises.
+    let new_lines: HashSet<&str> = text.lines().collect();
+    let is_ours = |line: &str| new_lines.contains(line) || is_conflict_marker(line.as_bytes());
+    let is_untouched = |name: &str, current: &Contents| {
+        files::is_as_generated(workspace, name, current)
+            || current.text().is_some_and(|it| it.lines().all(is_ours))
+    };
+
+    let manifest = [File::new(LOCAL_MANIFEST, &*text)];
+    Ok(files::write_generated_over(
+        workspace,
+        &manifest,
+        "update",
+        &is_untouched,
+    )?)
 }

@@ -79,6 +79,11 @@ pub(crate) fn features_of(exercise: &Exercise) -> String {
     text
 }
 
+/// Returns whether a generated manifest has an exercise's test target.
+pub(super) fn lists(manifest: &str, exercise: &Exercise) -> bool {
+    manifest.contains(&format!("name = \"{}\"", exercise.name))
+}
+
 /// Returns the `[package]` section of a generated manifest.
 pub(super) fn header(name: &str) -> String {
     format!(
