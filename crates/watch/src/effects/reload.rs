@@ -6,7 +6,7 @@ use backlings_base::logging::LogError;
 use backlings_course::Course;
 use backlings_progress::{Progress, Store};
 use backlings_study::{Sequence, current_exercise, current_names, first_project, today};
-use backlings_workspace::{Context, answers, planning};
+use backlings_workspace::{Context, answers, planning, setup};
 
 use super::mode::Mode;
 use super::{EffectRunner, interview, items};
@@ -111,7 +111,7 @@ impl EffectRunner {
     /// Checks off new passes in the index, and returns any notes. This runs on a tick rather than
     /// after a verdict, so that no save waits for it.
     pub(crate) fn update_index(&self) -> Vec<String> {
-        planning::refresh_index(&self.workspace, self.course(), &self.store)
+        setup::refresh_roadmap(&self.workspace, self.course(), &self.store)
             .log_error("updating the index")
             .unwrap_or_default()
     }
@@ -189,7 +189,7 @@ impl EffectRunner {
             }
         }
         // A read-only workspace works with an outdated index.
-        let notes = planning::write_index(&self.workspace, &course, &self.store)
+        let notes = setup::install_roadmap(&self.workspace, &course, &self.store)
             .log_error("writing the index");
         notices.extend(notes.unwrap_or_default().into_iter().map(Notice::warn));
 
