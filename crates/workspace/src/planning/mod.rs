@@ -12,5 +12,4 @@ pub use interview_plan::{adapt_plan, plan_status, rebuild_active_plan, rebuild_p
 pub use selection::{own_filter, select, unfinished};
 pub use skip::{marked_as_skipped, select_to_skip, set_skipped, skipping_leaves_nothing};
 
-pub use roadmap_page::{refresh_index, write_index};
-pub(crate) use roadmap_page::{INDEX, is_index_current};
+pub(crate) use roadmap_page::{INDEX, is_index_current, write_index};

@@ -230,20 +230,8 @@ pub(crate) fn is_index_current(workspace: &Workspace, store: &Store) -> bool {
     written_version.is_ok_and(|version| version == store.version())
 }
 
-/// Calls [`write_index`] if the progress has changed.
-pub fn refresh_index(
-    workspace: &Workspace,
-    course: &Course,
-    store: &Store,
-) -> anyhow::Result<Vec<String>> {
-    if is_index_current(workspace, store) {
-        return Ok(Vec::new());
-    }
-    write_index(workspace, course, store)
-}
-
 /// Brings the index up to date. Returns a note if the learner's changes to it were saved.
-pub fn write_index(
+pub(crate) fn write_index(
     workspace: &Workspace,
     course: &Course,
     store: &Store,
