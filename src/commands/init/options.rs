@@ -26,8 +26,8 @@ pub struct Options {
     /// Don't initialize a Git repository
     #[arg(long)]
     pub(super) no_git: bool,
-    /// Install the exercises in your languages, and others when you open them [default if
-    /// interactive: your roadmap's exercises, or this with --roadmap]
+    /// Install all exercises in your languages, even outside your roadmap, and others when you open
+    /// them [default if interactive with --roadmap]
     #[arg(long)]
     pub(super) minimal: bool,
 }

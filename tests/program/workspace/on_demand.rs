@@ -2,10 +2,12 @@
 
 use std::fs;
 
+use backlings::progress::Store;
+
 use super::fixture::two_groups;
 use crate::support::programs::{program, skip_without_git, succeeds};
 use crate::support::pty::Terminal;
-use crate::support::{Exercise, TestProject, stdout, write};
+use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
 const NAMES: [&str; 3] = ["first", "second", "third"];
 
@@ -101,6 +103,18 @@ fn another_roadmap_adds_its_exercises_and_none_is_removed() {
 }
 
 #[test]
+fn a_roadmap_that_an_older_release_chose_is_installed() {
+    let project = workspace();
+    let state = project.workspace().join(".backlings");
+    let (mut store, _) = Store::open(&state).unwrap();
+    store.update(|it| it.set_roadmap("full")).unwrap();
+    write(&state.join("cache/index-version"), &store.version());
+
+    project.unwrapped(&["list"]);
+    assert_installed(&project, &NAMES);
+}
+
+#[test]
 fn watch_mode_mistakes_no_installation_for_a_save() {
     let project = workspace();
     let watch = Terminal::spawn(&project.workspace(), &["watch", "second"]);
@@ -156,7 +170,7 @@ fn checking_everything_installs_nothing() {
     let project = workspace();
     let output = project.run(&["check"]);
 
-    let notes = crate::support::stderr(&output);
+    let notes = stderr(&output);
     assert!(
         notes.contains("2 exercises outside your roadmap"),
         "{notes}"

@@ -227,7 +227,12 @@ fn link(text: &str, path: &str) -> String {
 /// Returns whether the progress is unchanged since the index was written.
 pub(crate) fn is_index_current(workspace: &Workspace, store: &Store) -> bool {
     let written_version = fs::read_to_string(workspace.state().join(VERSION_FILE));
-    written_version.is_ok_and(|version| version == store.version())
+    written_version.is_ok_and(|version| version == index_version(store))
+}
+
+/// Includes the release, because an older one may have changed the roadmap without installing it.
+fn index_version(store: &Store) -> String {
+    format!("{} {}", env!("CARGO_PKG_VERSION"), store.version())
 }
 
 /// Brings the index up to date. Returns a note if the learner's changes to it were saved.
@@ -263,7 +268,7 @@ pub(crate) fn write_index(
         )?;
     }
 
-    write(&workspace.state().join(VERSION_FILE), store.version())?;
+    write(&workspace.state().join(VERSION_FILE), index_version(store))?;
     Ok(notes)
 }
 

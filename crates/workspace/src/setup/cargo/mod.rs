@@ -14,6 +14,7 @@
 mod lock_file;
 pub(super) mod packages;
 pub(super) mod parent_workspace;
+mod repair;
 
 use std::collections::HashSet;
 use std::fmt::Write as _;
@@ -28,7 +29,7 @@ use backlings_progress::is_conflict_marker;
 use super::config_files::add_exercises_member;
 use crate::Workspace;
 use crate::files::{self, Contents, Layout};
-use packages::{GENERATED, LOCAL, Package, header, lists, needs_registry, package_of, packages};
+use packages::{GENERATED, LOCAL, Package, header, lists, needs_registry, packages};
 
 /// The directory of the workspace members other than `exercises`.
 const PACKAGES: &str = "packages";
@@ -153,38 +154,6 @@ impl<'a> CargoPackages<'a> {
     fn manifest_path(&self, parent: &str, package: &str) -> PathBuf {
         let dir = self.workspace.state().join(parent).join(package);
         dir.join("Cargo.toml")
-    }
-
-    /// Adds an installed exercise to the packages that lack it. Git may have brought it from another
-    /// computer, or its installation may have been interrupted. Returns notes about the files that
-    /// were saved.
-    pub(crate) fn add_target(&self, exercise: &Exercise) -> anyhow::Result<Vec<String>> {
-        let package = package_of(self.course, exercise);
-        let member = match package.as_str() {
-            LOCAL => local_manifest(self.workspace),
-            name => self.manifest_path(PACKAGES, name),
-        };
-        // A package that hasn't joined is only in the registry workspace.
-        let manifest = fs::read_to_string(member)
-            .or_else(|_| fs::read_to_string(self.manifest_path(REGISTRY_WORKSPACE, &package)));
-
-        if manifest.is_ok_and(|text| lists(&text, exercise)) {
-            return Ok(Vec::new());
-        }
-        self.repair_packages()
-    }
-
-    /// Writes the packages of a workspace that installs its exercises on demand, in which they can
-    /// differ between computers. Returns notes about the files that were saved.
-    pub(crate) fn repair_packages(&self) -> anyhow::Result<Vec<String>> {
-        let layout = files::layout(self.workspace);
-        let may_differ = layout.is_on_demand() && layout.has_cargo();
-        if !may_differ || files::is_newer_than(self.workspace, self.course) {
-            return Ok(Vec::new());
-        }
-
-        log::info!("writing the cargo packages again");
-        self.write_packages(OldPackages::Keep)
     }
 
     /// Writes the workspace's only binary, which is what `cargo run` starts.
@@ -356,21 +325,6 @@ impl<'a> CargoPackages<'a> {
         )?);
         self.write_joined(&new_packages)?;
         Ok(notes)
-    }
-
-    /// Replaces the lock file if Git has merged two of them into one that cargo rejects.
-    pub(crate) fn repair_lock_file(&self) -> anyhow::Result<()> {
-        let current = Contents::of(&self.workspace.root().join("Cargo.lock"));
-        let Some(current) = current.bytes() else {
-            return Ok(());
-        };
-
-        let complete = File::new("Cargo.lock", self.course.bundle().read(GROUPS_LOCK)?);
-        if lock_file::is_mixed(current, &complete.bytes) {
-            log::info!("replacing Cargo.lock, because Git has mixed two of them");
-            files::write_from_root(self.workspace, &[complete], "dependencies", &|_, _| true)?;
-        }
-        Ok(())
     }
 
     /// Rewrites the absolute paths of the joined packages if the workspace has been moved or
