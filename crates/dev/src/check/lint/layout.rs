@@ -10,6 +10,7 @@ use backlings_workspace::setup::SourceClone;
 use super::words::too_short;
 use crate::check::cache::full_run::FULL_RUN;
 use crate::check::finding::{Finding, Rule};
+use crate::check::is_official;
 
 const MIN_README_WORDS: usize = 300;
 
@@ -30,7 +31,6 @@ pub fn topic(course: &Course, topic: &Topic) -> Vec<Finding> {
 /// Reports directories and files that are not listed in the manifest.
 pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
     let described = described_paths(course);
-    let is_official = course.bundle().dir().is_some_and(SourceClone::is_at);
 
     let mut findings = Vec::new();
     for root in ["exercises", "solutions"] {
@@ -38,7 +38,8 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
             continue;
         };
         for path in paths {
-            let is_generated = is_official && path.starts_with(SourceClone::FINISHED_PROJECTS);
+            let is_generated =
+                is_official(course) && path.starts_with(SourceClone::FINISHED_PROJECTS);
             if is_generated || described.contains(&path) || is_listed(course, &path) {
                 continue;
             }
