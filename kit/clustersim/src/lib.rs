@@ -4,6 +4,7 @@
 //!   unknown fields, applies defaults, and validates the fields that the exercises use, with the
 //!   API server's error messages.
 //! - [`Manifests::route`] and [`Manifests::launch`] follow the references between objects.
+//! - [`Pod::launch`] has the checks that don't depend on the program. `kubebed` shares them.
 //! - [`Cluster`] simulates the controllers, the scheduler, the kubelet and traffic in one-second
 //!   steps.
 //!
@@ -26,6 +27,7 @@ mod kinds;
 mod launch;
 mod limit;
 mod manifests;
+mod pod;
 mod program;
 mod quantity;
 mod route;
@@ -36,8 +38,8 @@ mod workload;
 
 pub use cluster::{Cluster, Record};
 pub use decode::network_policy_spec;
-pub use launch::{Container, Variable};
 pub use manifests::Manifests;
+pub use pod::{Container, LaunchError, Missing, Pod, Variable, insufficient_memory_limit};
 pub use program::Program;
 pub use selector::{Labels, selects};
 pub use server::{Exit, Request, Server};

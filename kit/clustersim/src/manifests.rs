@@ -77,17 +77,15 @@ impl Manifests {
     }
 
     pub(crate) fn named(&self, kind: &str, name: &str) -> Result<Field<'_>, String> {
+        let mut all = self.all(kind).into_iter();
+        all.find(|each| each.at("metadata.name").text() == name)
+            .ok_or_else(|| self.not_found(kind, name))
+    }
+
+    pub(crate) fn not_found(&self, kind: &str, name: &str) -> String {
         let all = self.all(kind);
-        let names: Vec<&str> = all
-            .iter()
-            .map(|each| each.at("metadata.name").text())
-            .collect();
-        match names.iter().position(|each| *each == name) {
-            Some(at) => Ok(all[at].clone()),
-            None => Err(format!(
-                "{kind} {name:?} not found; the Deployment's namespace has {names:?}"
-            )),
-        }
+        let names = Vec::from_iter(all.iter().map(|each| each.at("metadata.name").text()));
+        format!("{kind} {name:?} not found; the Deployment's namespace has {names:?}")
     }
 }
 
