@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use backlings_course::File;
 use backlings_judge::EnvironmentError;
 use backlings_judge::external::secret;
-use serde_json::json;
+use backlings_judge::labs::kubernetes::components::{self, CERTIFICATE, Component, TOKEN_FILE};
 
 use super::server::{Server, free_ports};
 use super::session::{Command, Session};
@@ -36,10 +36,15 @@ pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> 
 
     let [client_port, peer_port, api_port] = free_ports()?;
     let token = secret();
-    let etcd = etcd_server(&etcd_program, client_port, peer_port);
-    let apiserver = api_server(session, &apiserver_program, api_port, client_port, &token)?;
+    session.configure(TOKEN_FILE, &components::token_file(&token))?;
+    let kubeconfig = components::kubeconfig(api_port, &token, Some(CERTIFICATE));
+    let kubeconfig = session.configure("kubeconfig", &kubeconfig)?;
 
-    let kubeconfig = session.configure("kubeconfig", &kubeconfig(api_port, &token))?;
+    let etcd = server(&etcd_program, components::etcd(client_port, peer_port));
+    let apiserver = components::api_server(api_port, client_port, &session.home())
+        // These plugins look up namespaces and service accounts, which a dry run doesn't create.
+        .with(&["--disable-admission-plugins=NamespaceLifecycle,ServiceAccount"]);
+    let apiserver = server(&apiserver_program, apiserver);
     let kubectl =
         |args: &[&str]| Command::new(&kubectl_program, args).env("KUBECONFIG", &kubeconfig);
 
@@ -51,78 +56,17 @@ pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> 
     })
 }
 
-fn etcd_server(etcd: &Program, client_port: u16, peer_port: u16) -> Server<'_> {
-    let client_url = format!("http://127.0.0.1:{client_port}");
-    let peer_url = format!("http://127.0.0.1:{peer_port}");
+fn server(program: &Program, component: Component) -> Server<'_> {
+    let args = Vec::from_iter(component.args.iter().map(String::as_str));
+    let mut command = Command::new(program, &args);
+    for (name, value) in component.env {
+        command = command.env(name, value);
+    }
 
     Server {
-        command: Command::new(etcd, &["--data-dir=data"])
-            .arg(format!("--listen-client-urls={client_url}"))
-            .arg(format!("--advertise-client-urls={client_url}"))
-            .arg(format!("--listen-peer-urls={peer_url}"))
-            .arg(format!("--initial-advertise-peer-urls={peer_url}"))
-            .arg(format!("--initial-cluster=default={peer_url}"))
-            // etcd 3.4 doesn't start on 64-bit ARM without this. It has no effect elsewhere.
-            .env("ETCD_UNSUPPORTED_ARCH", "arm64"),
-        ready: "ready to serve client requests",
+        command,
+        ready: component.ready,
     }
-}
-
-/// Prepares a server on `port` that lets the bearer of `token` do anything.
-fn api_server<'p>(
-    session: &Session<'_>,
-    apiserver: &'p Program,
-    port: u16,
-    etcd_port: u16,
-    token: &str,
-) -> Result<Server<'p>, Stop> {
-    let tokens = session.configure("tokens.csv", &format!("{token},learner,1,system:masters\n"))?;
-    // The server generates its certificate and key here. The key also signs service account tokens.
-    let certificates = session.home().join("certificates");
-    let key = certificates.join("apiserver.key");
-
-    let args = [
-        "--bind-address=127.0.0.1",
-        "--advertise-address=127.0.0.1",
-        // The default reconciler rejects a loopback address.
-        "--endpoint-reconciler-type=none",
-        "--anonymous-auth=false",
-        "--authorization-mode=RBAC",
-        "--service-cluster-ip-range=10.96.0.0/16",
-        "--service-account-issuer=https://kubernetes.default.svc",
-        // These plugins look up namespaces and service accounts, which a dry run doesn't create.
-        "--disable-admission-plugins=NamespaceLifecycle,ServiceAccount",
-    ];
-
-    Ok(Server {
-        command: Command::new(apiserver, &args)
-            .arg(format!("--secure-port={port}"))
-            .arg(format!("--etcd-servers=http://127.0.0.1:{etcd_port}"))
-            .arg(format!("--token-auth-file={}", tokens.display()))
-            .arg(format!("--cert-dir={}", certificates.display()))
-            .arg(format!("--service-account-key-file={}", key.display()))
-            .arg(format!(
-                "--service-account-signing-key-file={}",
-                key.display()
-            )),
-        ready: "Serving securely on",
-    })
-}
-
-fn kubeconfig(api_port: u16, token: &str) -> String {
-    let kubeconfig = json!({
-        "apiVersion": "v1",
-        "kind": "Config",
-        "current-context": "backlings",
-        "contexts": [{"name": "backlings", "context": {"cluster": "backlings", "user": "learner"}}],
-        "users": [{"name": "learner", "user": {"token": token}}],
-        "clusters": [{"name": "backlings", "cluster": {
-            "server": format!("https://127.0.0.1:{api_port}"),
-            "certificate-authority": "certificates/apiserver.crt",
-        }}],
-    });
-
-    kubeconfig.to_string()
 }
 
 /// Submits a manifest, and records whether the server accepts it.
