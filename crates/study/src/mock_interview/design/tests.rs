@@ -282,3 +282,43 @@ fn a_cdn_may_forward_a_private_read_but_not_cache_it() {
         assert_passes(&check_behind("cdn"), design);
     }
 }
+
+/// Each variant is a model answer with some text replaced. All of them passed in 0.17.0.
+#[test]
+fn sound_variants_of_the_model_answers_pass() {
+    const ARCHIVE: &str = "stream = queue replicas=2\narchive = blob\n[flows]";
+    #[rustfmt::skip]
+    let variants: [(&str, &[(&str, &str)]); 14] = [
+        ("autocomplete", &[("snapshots -> prefixes", "prefixes")]),
+        ("autocomplete", &[("searches -> stream_job -> archive", "searches -> archive")]),
+        ("google_drive", &[("[flows]", "edge = cdn hit=50%\n[flows]"), ("download = ", "download = edge -> ")]),
+        ("instagram", &[("upload = images", "upload = images -> events -> api")]),
+        ("instagram", &[("likes -> events", "events -> likes")]),
+        ("notifications", &[("scheduler -> log -> bulk -> bulk_workers", "bulk -> bulk_workers -> log")]),
+        ("payments", &[("ledger = workers -> db", "ledger = db")]),
+        ("payments", &[("[flows]", ARCHIVE), ("webhook = lb -> api -> db", "webhook = lb -> api -> stream -> archive")]),
+        ("payments", &[("[flows]", ARCHIVE), ("pay = lb -> api -> db", "pay = lb -> api -> db -> stream -> archive")]),
+        ("rate_limiter", &[("usage_db = database shards=6 replicas=3", "usage_db = blob")]),
+        ("twitter_feed", &[("posts -> new_posts", "posts")]),
+        ("uber", &[("[flows]", ARCHIVE), ("-> trips", "-> trips -> stream -> archive"), ("shards=60", "shards=4")]),
+        ("url_shortener", &[("[flows]", "edge = cdn hit=90%\n[flows]"), ("redirect = ", "redirect = edge -> ")]),
+        ("web_crawler", &[("seen = parsers -> ", "seen = "), ("schedule = parsers -> ", "schedule = ")]),
+    ];
+    for (design, replacements) in variants {
+        let (sheet, report) = check_variant(design, replacements);
+        assert_passes(&report, &sheet);
+    }
+}
+
+/// Replaces text in a design's model answer, and returns the sheet with its report.
+fn check_variant(design: &str, replacements: &[(&str, &str)]) -> (String, Report) {
+    let (_, material) = official_designs().find(|it| it.0 == design).unwrap();
+    let mut sheet = material.sheet;
+    for (from, to) in replacements {
+        assert!(sheet.contains(from), "{design} has no {from:?}");
+        sheet = sheet.replacen(from, to, 1);
+    }
+
+    let report = material.workload.check(&sheet, Scope::All);
+    (sheet, report)
+}
