@@ -151,7 +151,9 @@ fn crates_depend_only_on_lower_layers() {
             fs::read_to_string(root().join(format!("crates/{name}/Cargo.toml"))).unwrap();
         let manifest: toml::Table = manifest.parse().unwrap();
         let dependencies = manifest["dependencies"].as_table().unwrap().keys();
-        for used in dependencies.filter_map(|key| key.strip_prefix("backlings-")) {
+        let internal = dependencies.filter_map(|key| key.strip_prefix("backlings-"));
+        // The capacity model is a kit crate without dependencies, so it is below every layer.
+        for used in internal.filter(|used| *used != "capacity") {
             assert!(
                 layer(used) > layer(name),
                 "{name} depends on {used}, which isn't in a lower layer"

@@ -74,7 +74,8 @@ fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
         .map(Result::unwrap)
         .filter(|entry| entry.path().is_dir())
         .map(|entry| format!("backlings-{}", entry.file_name().display()));
-    for name in internal.chain(["backlings".into(), "backlings-exercises".into()]) {
+    let others = ["backlings", "backlings-capacity", "backlings-exercises"];
+    for name in internal.chain(others.map(String::from)) {
         let name = format!("{name}-{}", env!("CARGO_PKG_VERSION"));
         let packed = dir.path().join(format!("package/{name}.crate"));
         let size = std::fs::metadata(&packed).expect(&name).len();

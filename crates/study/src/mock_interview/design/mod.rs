@@ -1,21 +1,16 @@
 //! The material for a mock design interview: its prompts, workload, rubric and model answer.
 
-mod calculation;
-mod check;
-mod component;
 pub mod documents;
 mod passages;
-mod path;
 pub mod problem;
-mod sheet;
+mod report;
 #[cfg(test)]
 mod tests;
-mod units;
 mod workload;
 
-pub use check::Report;
 pub use passages::{Answer, closest_passages};
 pub use problem::DesignProblem;
+pub use report::Report;
 
 use std::collections::BTreeMap;
 

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use backlings_base::text::one_line;
 use backlings_course::Scope;
 
 use super::{Answer, DesignProblem, Material, Report, SHEET, Workload, documents};
@@ -321,4 +322,23 @@ fn check_variant(design: &str, replacements: &[(&str, &str)]) -> (String, Report
 
     let report = material.workload.check(&sheet, Scope::All);
     (sheet, report)
+}
+
+#[test]
+fn the_limits_are_those_that_the_design_doc_exercise_teaches() {
+    let exercise = course().exercise("prep_design_doc").unwrap();
+    let path = format!("{}/capacity.rs", exercise.dir());
+    let exercise_model = course().bundle().text(&path).unwrap().replace('_', "");
+    let sheet = one_line(&backlings_capacity::Workload::default().blank_sheet());
+
+    for (kind, limits, row) in [
+        ("BALANCER", "50000.0, 1.0, 0.0", "balancer 50k 1 ms"),
+        ("SERVICE", "2000.0, 20.0, 0.0", "service 2k 20 ms"),
+        ("CACHE", "50000.0, 2.0, 64.0", "cache 50k 2 ms 64 GB"),
+        ("DATABASE", "5000.0, 10.0, 2000.0", "database 5k 10 ms 2 TB"),
+    ] {
+        let constant = format!("{kind}: Self = Self::new({limits});");
+        assert!(exercise_model.contains(&constant), "{constant}");
+        assert!(sheet.contains(row), "{row}");
+    }
 }

@@ -1,161 +1,105 @@
-//! The load that a design must handle, and the blank capacity sheet that describes it.
+//! Reads and validates the workload of a design interview, and hands it to the capacity model.
 
-use backlings_course::is_name;
+use backlings_base::invisible;
+use backlings_capacity as model;
+use backlings_course::{Scope, is_name};
 use serde::Deserialize;
 
-use super::component::Kind;
-use super::units::{self, Measure};
+use super::{Report, SHEET};
 
-/// The instructions in a blank capacity sheet. `{table}` stands for the component types.
-const COMPONENT_HELP: &str = "\
-# One line per component, with any name you like. For example:
-#
-#   lb  = balancer replicas=2
-#   api = service replicas=10
-#   hot = cache shards=2 replicas=2 hit=80%
-#   db  = database shards=4 replicas=3
-#
-# The limits are per machine, and they are made up for practice:
-#
-{table}#
-# - Stay within 70% of each request rate.
-# - Machines = shards * replicas, each 99.9% available. A cdn or blob uses none.
-# - Replicas share a shard's reads, but each one applies all of its writes.
-# - A cache with `hit` (up to 95%) must hold hit / 4 of the bytes read in a day.
-";
-
-/// The rules for a path are left to the check, which explains any that is broken.
-const FLOW_HELP: &str = "\
-# The path of each flow, such as: client -> lb -> api -> hot -> db
-# Latencies add up, but a write returns once it reaches a queue.
-# Volatile data may be stored in a cache without `hit`.
-";
-
-/// The traffic and the targets of a design problem.
+/// The `workload` table of `interview.toml`. [`model::Workload`] describes its keys.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Workload {
-    /// The availability target of every flow, such as 0.9999.
-    pub(super) availability: f64,
-    /// The largest number of machines that a design may use.
-    pub(super) machines: u32,
+    availability: f64,
+    machines: u32,
     #[serde(rename = "flow")]
-    pub(super) flows: Vec<Flow>,
+    flows: Vec<Flow>,
 }
 
-/// One type of request.
+/// [`model::Flow`] describes the keys.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Flow {
-    pub(super) name: String,
+struct Flow {
+    name: String,
     /// The facts that the learner's estimates are based on.
     about: String,
-    /// The factors whose product is the number of requests in `days` days.
     requests: Vec<f64>,
     days: Option<f64>,
     peak_factor: f64,
-    /// The size of one request's data.
     bytes: f64,
-    pub(super) p99_ms: f64,
-    /// The write flow whose data this flow reads. Without it, the flow is a write.
-    pub(super) reads: Option<String>,
-    /// The factors whose product is the number of stored items of `bytes` bytes.
+    p99_ms: f64,
+    reads: Option<String>,
     #[serde(default)]
     stored: Vec<f64>,
-    /// Whether the data can be rebuilt, so that it may be kept in memory.
     #[serde(default)]
-    pub(super) volatile: bool,
-    /// Whether the requests come from the system itself rather than from clients.
+    volatile: bool,
     #[serde(default)]
-    pub(super) internal: bool,
-    /// Whether each response is for one user, so that a CDN can't serve it from its cache.
+    internal: bool,
     #[serde(default)]
-    pub(super) private: bool,
-    /// The quantities that the learner estimates.
+    private: bool,
     #[serde(default)]
     estimate: Vec<Measure>,
 }
 
-/// A quantity that the learner is asked to estimate.
-pub(super) struct Estimate {
-    pub(super) name: String,
-    pub(super) measure: Measure,
-    pub(super) exact: f64,
-    /// The calculation that yields `exact`.
-    pub(super) formula: String,
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Measure {
+    Qps,
+    Storage,
+    Bandwidth,
 }
 
 impl Flow {
-    fn per_day(&self) -> f64 {
-        self.requests.iter().product::<f64>() / self.days.unwrap_or(1.0)
-    }
-
-    pub(super) fn peak(&self) -> f64 {
-        self.per_day() * self.peak_factor / 86_400.0
-    }
-
-    pub(super) fn gb_per_day(&self) -> f64 {
-        self.per_day() * self.bytes / 1e9
-    }
-
-    pub(super) fn stored_gb(&self) -> f64 {
-        let items = self.stored.iter().copied().reduce(|all, next| all * next);
-        items.unwrap_or(0.0) * self.bytes / 1e9
-    }
-
-    /// Returns the exact value of one of the flow's estimates, and the formula that gives it.
-    fn estimate(&self, measure: Measure) -> Estimate {
-        let product = |factors: &[f64]| {
-            let factors: Vec<String> = factors.iter().copied().map(units::factor).collect();
-            factors.join(" * ")
-        };
-        let per_day = match self.days {
-            Some(days) => format!(" / {days} days"),
-            None => String::new(),
-        };
-        let peak_formula = format!(
-            "{}{} / 86,400 s * {} at peak",
-            product(&self.requests),
-            per_day,
-            self.peak_factor
-        );
-
-        let size = units::size(self.bytes);
-        let (exact, formula) = match measure {
-            Measure::Qps => (self.peak(), peak_formula),
-            Measure::Bandwidth => (self.peak() * self.bytes, format!("{peak_formula} * {size}")),
-            Measure::Storage => (
-                self.stored_gb() * 1e9,
-                format!("{} * {size}", product(&self.stored)),
-            ),
-        };
-        Estimate {
-            name: format!("{}_{}", self.name, measure.name()),
-            measure,
-            exact,
-            formula,
+    fn model(&self) -> model::Flow {
+        let measures = self.estimate.iter().map(|measure| match measure {
+            Measure::Qps => model::Measure::Qps,
+            Measure::Storage => model::Measure::Storage,
+            Measure::Bandwidth => model::Measure::Bandwidth,
+        });
+        model::Flow {
+            name: self.name.clone(),
+            requests: self.requests.clone(),
+            days: self.days,
+            peak_factor: self.peak_factor,
+            bytes: self.bytes,
+            p99_ms: self.p99_ms,
+            reads: self.reads.clone(),
+            stored: self.stored.clone(),
+            volatile: self.volatile,
+            internal: self.internal,
+            private: self.private,
+            estimate: measures.collect(),
+            ..model::Flow::default()
         }
-    }
-
-    /// Summarizes the rules for the flow's path, such as "internal write, volatile, p99 <= 5 ms".
-    fn summary(&self) -> String {
-        let origin = if self.internal { "internal" } else { "client" };
-        let action = match (&self.reads, self.volatile) {
-            (Some(source), _) => format!("read of `{source}` data"),
-            (None, true) => "write, volatile".into(),
-            (None, false) => "write, durable".into(),
-        };
-        format!("{origin} {action}, p99 <= {} ms", self.p99_ms)
     }
 }
 
 impl Workload {
-    pub(super) fn estimates(&self) -> Vec<Estimate> {
-        let each = self.flows.iter().flat_map(|flow| {
-            let measures = flow.estimate.iter();
-            measures.map(|measure| flow.estimate(*measure))
-        });
-        each.collect()
+    fn model(&self) -> model::Workload {
+        model::Workload {
+            availability: self.availability,
+            machines: self.machines,
+            flows: self.flows.iter().map(Flow::model).collect(),
+            ..model::Workload::default()
+        }
+    }
+
+    /// Checks the text of a capacity sheet.
+    pub fn check(&self, text: &str, scope: Scope) -> Report {
+        let scope = match scope {
+            Scope::Estimates => model::Scope::Estimates,
+            Scope::Architecture => model::Scope::Architecture,
+            Scope::All => model::Scope::All,
+        };
+        let mut report = Report::from(self.model().check(text, scope));
+        report.notes.splice(..0, invisible::describe(SHEET, text));
+        report
+    }
+
+    /// Returns whether the text of a sheet has nothing but comments and empty entries.
+    pub fn is_blank(&self, text: &str) -> bool {
+        self.model().is_blank(text)
     }
 
     /// Returns the first mistake that the course's author made, if any.
@@ -175,7 +119,8 @@ impl Workload {
             );
         }
 
-        let numbers = [flow.peak_factor, flow.bytes, flow.p99_ms, flow.per_day()];
+        let per_day = flow.requests.iter().product::<f64>() / flow.days.unwrap_or(1.0);
+        let numbers = [flow.peak_factor, flow.bytes, flow.p99_ms, per_day];
         let is_positive = |number: &f64| number.is_finite() && *number > 0.0;
         if !numbers.iter().chain(&flow.stored).all(is_positive) {
             return Some("all numbers must be greater than 0");
@@ -213,8 +158,8 @@ impl Workload {
 
     fn limits(&self) -> String {
         format!(
-            "Every flow must be {} available, and you can use up to {} machines.",
-            percent(self.availability),
+            "Every flow must be {}% available, and you can use up to {} machines.",
+            (self.availability * 1e7).round() / 1e5,
             self.machines
         )
     }
@@ -231,31 +176,7 @@ impl Workload {
             sheet.extend(flow.about.lines().map(|line| format!("#   {line}\n")));
         }
 
-        sheet += &format!(
-            "#\n# {}\n\n\
-             [estimates]\n\
-             # Be within 20%. QPS and bandwidth are at peak, and storage excludes replicas.\n\
-             # Write values such as 12k, 40 TB, 300 MB/s or 5M * 3 / 86,400.\n",
-            self.limits()
-        );
-        for estimate in self.estimates() {
-            sheet += &format!("{} = \n", estimate.name);
-        }
-
-        let table: String = Kind::table()
-            .iter()
-            .map(|row| format!("#   {row}\n"))
-            .collect();
-        let help = COMPONENT_HELP.replace("{table}", &table);
-        sheet += &format!("\n[components]\n{help}\n\n[flows]\n{FLOW_HELP}");
-        for flow in &self.flows {
-            sheet += &format!("\n# {}\n{} = \n", flow.summary(), flow.name);
-        }
-        sheet
+        sheet += &format!("#\n# {}\n\n", self.limits());
+        sheet + &self.model().blank_sheet()
     }
-}
-
-/// Formats an availability, such as "99.99%".
-pub(super) fn percent(fraction: f64) -> String {
-    format!("{}%", (fraction * 1e7).round() / 1e5)
 }

@@ -2,50 +2,47 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use backlings_base::encoding::without_bom;
-use backlings_base::text::first_few;
-use backlings_course::{did_you_mean, escape_controls};
-
-use super::calculation::evaluate;
-use super::component::Component;
-use super::units::Measure;
-use super::workload::Workload;
+use crate::calculation::evaluate;
+use crate::component::Component;
+use crate::spelling::did_you_mean;
+use crate::units::Measure;
+use crate::workload::Workload;
 
 /// The words that may start a path without being components.
 const CLIENTS: [&str; 5] = ["client", "clients", "user", "users", "browser"];
 /// The number of invalid flows to report. Each one is compared with every component for a suggestion.
 const MAX_INVALID_FLOWS: usize = 20;
-/// The number of components that an error lists in full.
+/// The largest number of components that an error lists.
 const MAX_LISTED: usize = 30;
 
 /// A section of the sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Section {
+pub(crate) enum Section {
     Estimates,
     Components,
     Flows,
 }
 
 /// A line that couldn't be understood.
-pub(super) struct LineError {
-    pub(super) line: usize,
-    pub(super) section: Option<Section>,
-    pub(super) message: String,
+pub(crate) struct LineError {
+    pub(crate) line: usize,
+    pub(crate) section: Option<Section>,
+    pub(crate) message: String,
 }
 
 /// The learner's answers. Entries that were left blank are absent.
 #[derive(Default)]
-pub(super) struct Sheet {
+pub(crate) struct Sheet {
     /// The estimates by name. One is `None` if it is malformed, which is an error only if the
     /// workload asks for it.
-    pub(super) estimates: BTreeMap<String, Option<f64>>,
-    pub(super) components: Vec<Component>,
+    pub(crate) estimates: BTreeMap<String, Option<f64>>,
+    pub(crate) components: Vec<Component>,
     /// The path of each flow, as indexes into `components`. This includes the flows that the
     /// learner added to those of the workload.
-    pub(super) paths: BTreeMap<String, Vec<usize>>,
-    pub(super) errors: Vec<LineError>,
+    pub(crate) paths: BTreeMap<String, Vec<usize>>,
+    pub(crate) errors: Vec<LineError>,
     /// Messages about the text that has no effect.
-    pub(super) notes: Vec<String>,
+    pub(crate) notes: Vec<String>,
 }
 
 struct Entry<'a> {
@@ -57,7 +54,7 @@ struct Entry<'a> {
 
 impl Sheet {
     /// Parses as much as possible and collects the errors in line order.
-    pub(super) fn parse(text: &str, workload: &Workload) -> Self {
+    pub(crate) fn parse(text: &str, workload: &Workload) -> Self {
         let mut sheet = Self::default();
         let mut entries = sheet.read_entries(text);
         // Flows refer to components, wherever those are defined.
@@ -130,7 +127,6 @@ impl Sheet {
     }
 
     fn note(&mut self, line: usize, note: &str) {
-        let note = escape_controls(note);
         self.notes.push(format!("Line {line}: {note}"));
     }
 
@@ -138,7 +134,7 @@ impl Sheet {
         self.errors.push(LineError {
             line,
             section,
-            message: escape_controls(message).into_owned(),
+            message: message.into(),
         });
     }
 
@@ -147,7 +143,7 @@ impl Sheet {
         let mut entries = Vec::new();
         let mut defined_names = BTreeSet::new();
         let mut section = None;
-        for (source, line) in without_bom(text).lines().zip(1..) {
+        for (source, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
             let comment_start = source.find(['#', ';']).unwrap_or(source.len());
             let (content, comment) = source.split_at(comment_start);
             if may_continue_entry(content, comment) {
@@ -291,13 +287,7 @@ fn position(name: &str, known: &[&str]) -> Result<usize, String> {
     found.ok_or_else(|| match did_you_mean(name, known.iter().copied()) {
         Some(similar) => format!("unknown component `{name}`; did you mean `{similar}`?"),
         None if known.is_empty() => format!("unknown component `{name}`; none are defined"),
-        None if known.len() > MAX_LISTED => {
-            let names: Vec<String> = known.iter().map(ToString::to_string).collect();
-            format!(
-                "unknown component `{name}`; use one of {}",
-                first_few(&names)
-            )
-        }
+        None if known.len() > MAX_LISTED => format!("unknown component `{name}`"),
         None => format!(
             "unknown component `{name}`; use one of {}",
             known.join(", ")

@@ -1,30 +1,49 @@
 //! Checks a capacity sheet by routing the workload's peak traffic through the learner's components.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 
-use backlings_base::invisible;
-use backlings_course::{Scope, did_you_mean};
-
-use super::SHEET;
-use super::component::{Component, Kind};
-use super::sheet::{Section, Sheet};
-use super::units::{count, size};
-use super::workload::{Workload, percent};
+use crate::component::{Component, Kind};
+use crate::sheet::{Section, Sheet};
+use crate::spelling::did_you_mean;
+use crate::units::{count, size};
+use crate::workload::{Workload, percent};
 
 /// How far an estimate may be from the exact value, as a fraction of it.
 const TOLERANCE: f64 = 0.2;
 
+/// The part of a sheet to check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// The estimates.
+    Estimates,
+    /// Everything but the estimates.
+    Architecture,
+    /// The whole sheet.
+    All,
+}
+
 /// The type of a finding. Findings are reported in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Category {
+#[non_exhaustive]
+pub enum Category {
+    /// A line can't be understood.
     Syntax,
+    /// An entry hasn't been filled in.
     Missing,
+    /// An estimate is too high or too low.
     Estimate,
+    /// A request can't take its path.
     Path,
+    /// A component gets too many requests.
     Bottleneck,
+    /// A component has only one replica.
     SinglePointOfFailure,
+    /// A component can't hold its data.
     Storage,
+    /// A flow is too slow, or not available enough.
     Target,
+    /// The design has too many machines.
     Budget,
 }
 
@@ -44,59 +63,36 @@ impl Category {
     }
 }
 
-/// A problem in a capacity sheet.
+/// A problem in a capacity sheet. Displaying it never gives an estimate away.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Finding {
-    category: Category,
+    /// The type of the problem.
+    pub category: Category,
     message: String,
-    /// The correct calculation, which is withheld during the interview.
-    solution: Option<String>,
+    /// The calculation that would give an estimate away.
+    pub solution: Option<String>,
 }
 
-impl Finding {
-    /// Describes the problem without giving away the answer.
-    pub(crate) fn without_solution(&self) -> String {
-        format!("{}: {}", self.category.label(), self.message)
-    }
-
-    /// Describes the problem and, for an estimate, the correct calculation.
-    pub fn with_solution(&self) -> String {
-        match &self.solution {
-            Some(solution) => format!("{} {solution}", self.without_solution()),
-            None => self.without_solution(),
-        }
+impl fmt::Display for Finding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.category.label(), self.message)
     }
 }
 
 /// The result of a capacity check.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct Report {
     /// The problems, grouped by type.
     pub findings: Vec<Finding>,
     /// What the check found to be correct.
     pub passed: Vec<String>,
-    /// What the check ignored, and any invisible characters. These aren't problems.
+    /// What the check ignored. These aren't problems.
     pub notes: Vec<String>,
 }
 
 impl Report {
-    /// Describes the findings, and the correct estimates if `reveal` is set.
-    pub fn describe(&self, reveal: bool) -> Vec<String> {
-        let describe = if reveal {
-            Finding::with_solution
-        } else {
-            Finding::without_solution
-        };
-        self.findings.iter().map(describe).collect()
-    }
-
-    /// Returns the report for a sheet that couldn't be read.
-    pub fn unreadable(reason: String) -> Self {
-        let mut report = Self::default();
-        report.add(Category::Missing, reason);
-        report
-    }
-
     fn add(&mut self, category: Category, message: String) {
         self.findings.push(Finding {
             category,
@@ -120,7 +116,7 @@ impl Workload {
     pub fn check(&self, text: &str, scope: Scope) -> Report {
         let sheet = Sheet::parse(text, self);
         let mut report = Report {
-            notes: [invisible::describe(SHEET, text), sheet.notes.clone()].concat(),
+            notes: sheet.notes.clone(),
             ..Report::default()
         };
 

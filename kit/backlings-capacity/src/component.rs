@@ -1,6 +1,6 @@
 //! The components that an architecture is built from, such as `database shards=4 replicas=3`.
 
-use super::units;
+use crate::units;
 
 /// The largest accepted number of shards or replicas.
 const MAX_COUNT: u32 = 1_000_000;
@@ -14,17 +14,17 @@ const DOWNTIME: f64 = 0.001;
 
 /// The limits of one machine. They are made up for practice.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Limits {
+pub(crate) struct Limits {
     /// Requests per second.
-    pub(super) rate: f64,
-    pub(super) p99_ms: f64,
+    pub(crate) rate: f64,
+    pub(crate) p99_ms: f64,
     /// The storage capacity, which is 0 for a stateless machine.
     gb: f64,
 }
 
 /// The type of a component.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     Balancer,
     Service,
     Cache,
@@ -72,7 +72,7 @@ impl Kind {
         word == self.name() || others.split(' ').any(|other| other == word)
     }
 
-    pub(super) fn limits(self) -> Limits {
+    pub(crate) fn limits(self) -> Limits {
         let (rate, p99_ms, gb) = match self {
             Self::Balancer => (50_000.0, 1.0, 0.0),
             Self::Service => (2000.0, 20.0, 0.0),
@@ -85,7 +85,7 @@ impl Kind {
         Limits { rate, p99_ms, gb }
     }
 
-    pub(super) fn options(self) -> &'static [&'static str] {
+    pub(crate) fn options(self) -> &'static [&'static str] {
         match self {
             Self::Balancer | Self::Service => &["replicas"],
             Self::Cache => &["shards", "replicas", "hit"],
@@ -96,12 +96,12 @@ impl Kind {
     }
 
     /// Whether a provider runs it, so that it is always up and uses none of the learner's machines.
-    pub(super) fn is_managed(self) -> bool {
+    pub(crate) fn is_managed(self) -> bool {
         matches!(self, Self::Cdn | Self::Blob)
     }
 
     /// Returns a table of all types and their limits.
-    pub(super) fn table() -> Vec<String> {
+    pub(crate) fn table() -> Vec<String> {
         let row = |[kind, rate, p99, size, options]: [&str; 5]| {
             let row = format!("{kind:<10}{rate:<12}{p99:<8}{size:<11}{options}");
             row.trim_end().to_string()
@@ -129,19 +129,19 @@ impl Kind {
 
 /// A component of the learner's architecture.
 #[derive(Clone, Debug)]
-pub(super) struct Component {
-    pub(super) name: String,
-    pub(super) kind: Kind,
+pub(crate) struct Component {
+    pub(crate) name: String,
+    pub(crate) kind: Kind,
     shards: f64,
     /// The number of machines per shard.
-    pub(super) replicas: f64,
+    pub(crate) replicas: f64,
     /// The fraction of reads that stop here.
-    pub(super) hit: f64,
+    pub(crate) hit: f64,
 }
 
 impl Component {
     /// Parses a lowercase definition. The error says what to write instead.
-    pub(super) fn parse(name: &str, definition: &str) -> Result<Self, String> {
+    pub(crate) fn parse(name: &str, definition: &str) -> Result<Self, String> {
         let definition = definition
             .replace(" %", "%")
             .replace("load balancer", "balancer");
@@ -187,33 +187,33 @@ impl Component {
 
     /// Returns the requests per second on each machine. If the component is stateful, each write
     /// goes to every replica of its shard.
-    pub(super) fn load(&self, reads: f64, writes: f64) -> f64 {
+    pub(crate) fn load(&self, reads: f64, writes: f64) -> f64 {
         let copies = if self.gb() > 0.0 { self.replicas } else { 1.0 };
         (reads + writes * copies) / (self.shards * self.replicas)
     }
 
     /// Returns the highest load that leaves enough headroom.
-    pub(super) fn safe_load(&self) -> f64 {
+    pub(crate) fn safe_load(&self) -> f64 {
         self.kind.limits().rate * MAX_UTILIZATION
     }
 
     /// Returns the storage capacity, to which replicas add nothing.
-    pub(super) fn gb(&self) -> f64 {
+    pub(crate) fn gb(&self) -> f64 {
         self.kind.limits().gb * self.shards
     }
 
     /// Returns how much a cache must hold to reach its hit ratio.
-    pub(super) fn working_set_gb(&self, gb_read_per_day: f64) -> f64 {
+    pub(crate) fn working_set_gb(&self, gb_read_per_day: f64) -> f64 {
         gb_read_per_day * self.hit / 4.0
     }
 
     /// Returns the probability that at least one replica is up.
-    pub(super) fn availability(&self) -> f64 {
+    pub(crate) fn availability(&self) -> f64 {
         1.0 - DOWNTIME.powf(self.replicas)
     }
 
     /// Returns the number of machines that count toward the budget.
-    pub(super) fn machines(&self) -> f64 {
+    pub(crate) fn machines(&self) -> f64 {
         if self.kind.is_managed() {
             0.0
         } else {
@@ -253,22 +253,4 @@ fn parse_hit(value: &str) -> Result<f64, String> {
             MAX_HIT * 100.0
         )
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_limits_are_those_that_the_design_doc_exercise_teaches() {
-        let course = crate::fixture::course();
-        let exercise = course.exercise("prep_design_doc").unwrap();
-        let path = format!("{}/capacity.rs", exercise.dir());
-        let model = course.bundle().text(&path).unwrap().replace('_', "");
-        for kind in [Kind::Balancer, Kind::Service, Kind::Cache, Kind::Database] {
-            let (name, Limits { rate, p99_ms, gb }) = (kind.name().to_uppercase(), kind.limits());
-            let line = format!("{name}: Self = Self::new({rate:?}, {p99_ms:?}, {gb:?});");
-            assert!(model.contains(&line), "{line}");
-        }
-    }
 }

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use super::component::Kind;
-use super::sheet::Sheet;
-use super::workload::{Flow, Workload};
+use crate::component::Kind;
+use crate::sheet::Sheet;
+use crate::workload::{Flow, Workload};
 
 impl Sheet {
     /// Explains why a path can't serve one of the workload's flows.
-    pub(super) fn path_error(
+    pub(crate) fn path_error(
         &self,
         workload: &Workload,
         flow: &Flow,
@@ -30,7 +30,7 @@ impl Sheet {
     }
 
     /// Explains why a flow that the learner added is impossible, whatever its purpose.
-    pub(super) fn extra_path_error(&self, path: &[usize]) -> Option<String> {
+    pub(crate) fn extra_path_error(&self, path: &[usize]) -> Option<String> {
         cdn_error(&self.kinds(path))
             .or_else(|| self.balancer_error(path))
             .or_else(|| self.repeat_error(path, false))
@@ -38,7 +38,7 @@ impl Sheet {
 
     /// Returns the components that must hold all of a write flow's data. They are the stores on its
     /// path that it is read from or, if it is never read, the largest one.
-    pub(super) fn stores(&self, workload: &Workload, write: &Flow) -> BTreeSet<usize> {
+    pub(crate) fn stores(&self, workload: &Workload, write: &Flow) -> BTreeSet<usize> {
         let candidates = self.possible_stores(write);
         let flows = workload.flows.iter();
         let reads = flows.filter(|flow| flow.reads.as_ref() == Some(&write.name));
@@ -70,7 +70,7 @@ impl Sheet {
         stores
     }
 
-    pub(super) fn kinds(&self, path: &[usize]) -> Vec<Kind> {
+    pub(crate) fn kinds(&self, path: &[usize]) -> Vec<Kind> {
         path.iter().map(|at| self.components[*at].kind).collect()
     }
 

@@ -1,7 +1,5 @@
 //! Parses and formats the numbers and units of request rates, sizes and bandwidths.
 
-use serde::Deserialize;
-
 const COUNTS: [&str; 4] = ["", "k", "M", "B"];
 const SIZES: [&str; 7] = [" bytes", " KB", " MB", " GB", " TB", " PB", " EB"];
 
@@ -31,8 +29,7 @@ const MULTIPLES: [&[&str]; 6] = [
 ];
 
 /// A quantity that the learner estimates.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
     /// Requests per second at peak.
     Qps,
@@ -43,7 +40,7 @@ pub enum Measure {
 }
 
 impl Measure {
-    pub(super) fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Qps => "qps",
             Self::Storage => "storage",
@@ -52,7 +49,7 @@ impl Measure {
     }
 
     /// Describes the values that an estimate can have.
-    pub(super) fn expected(self) -> &'static str {
+    pub(crate) fn expected(self) -> &'static str {
         match self {
             Self::Qps => "a number such as 800, 12k or 1.5M requests/s",
             Self::Storage => "a size with a unit, such as 40 GB or 2.5 PB",
@@ -60,7 +57,7 @@ impl Measure {
         }
     }
 
-    pub(super) fn format(self, value: f64) -> String {
+    pub(crate) fn format(self, value: f64) -> String {
         match self {
             Self::Qps => count(value),
             Self::Storage => size(value),
@@ -71,7 +68,7 @@ impl Measure {
 
 /// What a number counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Dimension {
+pub(crate) enum Dimension {
     Count,
     Bytes,
     /// The number has the suffix "B". It counts as billions, unless it turns out to be a size.
@@ -80,15 +77,15 @@ pub(super) enum Dimension {
 
 /// A number and its unit.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Quantity {
-    pub(super) value: f64,
-    pub(super) dimension: Dimension,
+pub(crate) struct Quantity {
+    pub(crate) value: f64,
+    pub(crate) dimension: Dimension,
     /// Whether it is written as "per second".
-    pub(super) is_rate: bool,
+    pub(crate) is_rate: bool,
 }
 
 impl Quantity {
-    pub(super) fn count(value: f64) -> Self {
+    pub(crate) fn count(value: f64) -> Self {
         Self {
             value,
             dimension: Dimension::Count,
@@ -97,7 +94,7 @@ impl Quantity {
     }
 
     /// Returns the value of a quantity that is known to be a size.
-    pub(super) fn in_bytes(self) -> f64 {
+    pub(crate) fn in_bytes(self) -> f64 {
         match self.dimension {
             Dimension::BytesOrBillions => self.value / 1e9,
             Dimension::Bytes | Dimension::Count => self.value,
@@ -105,12 +102,12 @@ impl Quantity {
     }
 }
 
-pub(super) fn is_filler(word: &str) -> bool {
+pub(crate) fn is_filler(word: &str) -> bool {
     FILLERS.iter().any(|it| it.eq_ignore_ascii_case(word))
 }
 
 /// Returns the value of a unit such as "k requests/s" or "Gbps".
-pub(super) fn unit(text: &str, measure: Measure) -> Option<Quantity> {
+pub(crate) fn unit(text: &str, measure: Measure) -> Option<Quantity> {
     const MAX_LENGTH: usize = 60;
     let words = text.split(|next: char| next.is_whitespace() || next == '~');
     let original_case: String = words.filter(|word| !is_filler(word)).collect();
@@ -166,7 +163,7 @@ fn amount_in(unit: &str, is_bits: bool) -> Option<Quantity> {
 
 /// Splits text such as "1,200 GB" into its number and the rest. A comma or a space is only a
 /// thousands separator, so that "1,5" isn't read as 15.
-pub(super) fn split_number(text: &str) -> Option<(f64, &str)> {
+pub(crate) fn split_number(text: &str) -> Option<(f64, &str)> {
     let leading_digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
     let is_numeric = |next: char| next.is_ascii_digit() || "._".contains(next);
     let is_separator = |next: char| next == ',' || next.is_whitespace();
@@ -193,7 +190,7 @@ pub(super) fn split_number(text: &str) -> Option<(f64, &str)> {
 }
 
 /// Parses a whole number such as "12", "1,900" or "2k".
-pub(super) fn integer(text: &str) -> Option<f64> {
+pub(crate) fn integer(text: &str) -> Option<f64> {
     let (number, unit) = split_number(text.trim_start_matches(['~', '+']))?;
     let value = number * scale(unit)?;
     ((value - value.round()).abs() < 1e-6).then(|| value.round())
@@ -249,12 +246,12 @@ fn scale(prefix: &str) -> Option<f64> {
 }
 
 /// Formats a number such as "347", "34.7k" or "2.5M".
-pub(super) fn count(value: f64) -> String {
+pub(crate) fn count(value: f64) -> String {
     scaled(value, &COUNTS)
 }
 
 /// Formats a number of bytes, such as "9.13 TB".
-pub(super) fn size(bytes: f64) -> String {
+pub(crate) fn size(bytes: f64) -> String {
     scaled(bytes, &SIZES)
 }
 
@@ -275,7 +272,7 @@ fn scaled(mut value: f64, suffixes: &[&str]) -> String {
 }
 
 /// Formats an exact input of a calculation, such as "1825" or "300M".
-pub(super) fn factor(value: f64) -> String {
+pub(crate) fn factor(value: f64) -> String {
     if value < 1e6 {
         value.to_string()
     } else {

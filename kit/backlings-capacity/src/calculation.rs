@@ -1,7 +1,7 @@
 //! Evaluates an estimate, which is a quantity such as `35k/s` or a calculation such as
 //! `3B / (24 * 3600)`. Any text that has no effect on the result gets a note.
 
-use super::units::{self, Dimension, Measure, Quantity};
+use crate::units::{self, Dimension, Measure, Quantity};
 
 /// How deeply parentheses can be nested.
 const MAX_DEPTH: usize = 16;
@@ -9,16 +9,16 @@ const MAX_DEPTH: usize = 16;
 const ROUNDING: f64 = 0.2;
 
 /// The value of an estimate.
-pub(super) struct Evaluated {
+pub(crate) struct Evaluated {
     /// Requests per second, bytes, or bytes per second.
-    pub(super) value: f64,
+    pub(crate) value: f64,
     /// Sentences about the text that doesn't count.
-    pub(super) notes: Vec<String>,
+    pub(crate) notes: Vec<String>,
 }
 
 /// Evaluates an estimate. In `CALCULATION = RESULT`, only the result counts. An error is a clause
 /// that says what is wrong.
-pub(super) fn evaluate(text: &str, measure: Measure) -> Result<Evaluated, String> {
+pub(crate) fn evaluate(text: &str, measure: Measure) -> Result<Evaluated, String> {
     let (work, result) = split_result(text);
     let mut evaluated = Parser::evaluate(result, measure)?;
 
