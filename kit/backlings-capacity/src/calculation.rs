@@ -1,12 +1,17 @@
 //! Evaluates an estimate, which is a quantity such as `35k/s` or a calculation such as
 //! `3B / (24 * 3600)`. Any text that has no effect on the result gets a note.
 
+use std::mem;
+
 use crate::units::{self, Dimension, Measure, Quantity};
 
 /// How deeply parentheses can be nested.
 const MAX_DEPTH: usize = 16;
 /// How far a result may be from the learner's own calculation without a note, as a fraction of it.
 const ROUNDING: f64 = 0.2;
+
+/// A calculation that divides by this much has turned days into seconds, even if it rounds 86,400.
+const MIN_SECONDS_PER_DAY: f64 = 50_000.0;
 
 /// The value of an estimate.
 pub(crate) struct Evaluated {
@@ -33,6 +38,28 @@ pub(crate) fn evaluate(text: &str, measure: Measure) -> Result<Evaluated, String
         ));
     }
     Ok(evaluated)
+}
+
+/// Replaces the names of earlier estimates in a calculation with their values. `lookup` returns an
+/// estimate's value and measure.
+pub(crate) fn substitute(text: &str, lookup: impl Fn(&str) -> Option<(f64, Measure)>) -> String {
+    let is_separator = |character: char| !character.is_alphanumeric() && character != '_';
+    let mut substituted = String::new();
+    for chunk in text.split_inclusive(is_separator) {
+        let word = chunk.trim_end_matches(is_separator);
+        let separator = &chunk[word.len()..];
+        match lookup(&word.to_lowercase()) {
+            Some((value, Measure::Qps)) => substituted += &format!("({value}){separator}"),
+            Some((value, Measure::Storage)) => {
+                substituted += &format!("({value} bytes){separator}")
+            }
+            Some((value, Measure::Bandwidth)) => {
+                substituted += &format!("({value} bytes/s){separator}")
+            }
+            None => substituted += chunk,
+        }
+    }
+    substituted
 }
 
 /// Splits text at the last sign outside parentheses that introduces a result.
@@ -132,6 +159,12 @@ struct Parser<'a> {
     measure: Measure,
     depth: usize,
     has_operators: bool,
+    /// Whether the operand being read is a divisor, or part of one.
+    is_in_divisor: bool,
+    /// The product of the divisors so far.
+    divisor: f64,
+    /// Whether an operand is "per day".
+    is_daily: bool,
     notes: Vec<String>,
 }
 
@@ -143,11 +176,21 @@ impl<'a> Parser<'a> {
             measure,
             depth: 0,
             has_operators: false,
+            is_in_divisor: false,
+            divisor: 1.0,
+            is_daily: false,
             notes: Vec::new(),
         };
-        let quantity = parser.sum()?;
+        let mut quantity = parser.sum()?;
         if !parser.rest.is_empty() {
             return Err(parser.expected("an operator"));
+        }
+
+        if parser.is_daily && measure == Measure::Storage {
+            quantity.is_rate = true;
+        } else if parser.is_daily && parser.divisor < MIN_SECONDS_PER_DAY {
+            quantity.value /= 86_400.0;
+            quantity.is_rate = true;
         }
 
         // A calculation can also get its "per second" from a division by 86,400.
@@ -166,7 +209,7 @@ impl<'a> Parser<'a> {
             return Err("the result is too large, or has a division by zero".into());
         }
         if value < 0.0 {
-            return Err("the result is negative".into());
+            return Err("`-` subtracts, so pick one value instead of a range".into());
         }
         Ok(Evaluated {
             value,
@@ -185,9 +228,21 @@ impl<'a> Parser<'a> {
     fn product(&mut self) -> Result<Quantity, String> {
         let mut product = self.operand()?;
         while let Some(operator) = self.operator([Operator::Multiply, Operator::Divide]) {
-            product = operator.apply(product, self.operand()?)?;
+            let operand = match operator {
+                Operator::Divide => self.divisor()?,
+                _ => self.operand()?,
+            };
+            product = operator.apply(product, operand)?;
         }
         Ok(product)
+    }
+
+    fn divisor(&mut self) -> Result<Quantity, String> {
+        let was_in_divisor = mem::replace(&mut self.is_in_divisor, true);
+        let divisor = self.operand()?;
+        self.is_in_divisor = was_in_divisor;
+        self.divisor *= divisor.value;
+        Ok(divisor)
     }
 
     /// Consumes the next operator if it is one of `wanted`.
@@ -275,6 +330,17 @@ impl<'a> Parser<'a> {
     fn unit(&mut self) -> Result<Quantity, String> {
         let (text, rest) = self.rest.split_at(unit_length(self.rest));
         self.rest = rest;
+
+        let is_days = self.measure == Measure::Storage && text.trim() == "days";
+        if is_days || (self.is_in_divisor && units::is_seconds(text)) {
+            return Ok(Quantity::count(1.0));
+        }
+        if let Some(amount) = units::strip_per_day(text)
+            && let Some(quantity) = units::unit(&amount, self.measure)
+        {
+            self.is_daily = true;
+            return Ok(quantity);
+        }
 
         let (unit, remark) = text.split_at(text.find('(').unwrap_or(text.len()));
         if let Some(whole) = units::unit(&text.replace(['(', ')'], " "), self.measure) {
@@ -364,13 +430,14 @@ mod tests {
             35e3,
             "350*100|350 (writes) * 100|1,008M / 86,400 x 3|3.024B / (24 * 3600)|30k + 2 * 2,500|\
              (300 + 50) * 100|(1 - 80%) * 175k|1e9 / 86400 * 3 = 35k (peak)|350 * ~100|\
-             349 * 100 ~ 35k|0.035T / 1M|(7 * 5) thousand/s",
+             349 * 100 ~ 35k|0.035T / 1M|(7 * 5) thousand/s|140k / 4s|3.024B / 86400 s|\
+             3.024B requests/day|1,008M per day * 3|1,008M/day / (24 * 3600 s) * 3",
         );
         assert_all(
             Measure::Storage,
             2e12,
             "2 KB * 1B|1B * 2 KB|1M*1k*2KB|2000B * 1B|1B * (1.5 KB + 500 B)|2T * 1 byte|\
-             2,000 (bytes) * 1B (records)|2 MB/s * 1M",
+             2,000 (bytes) * 1B (records)|2 MB/s * 1M|20 GB/day * 100 days",
         );
         assert_all(
             Measure::Bandwidth,
@@ -398,7 +465,7 @@ mod tests {
     #[test]
     fn an_error_names_its_cause() {
         for (text, cause) in [
-            ("35k requests/day", "`k requests/day`"),
+            ("35 s", "`s`"),
             ("35k per minute", "`k per minute`"),
             ("35 ms", "`ms`"),
             ("35 MB/s", "size"),
@@ -406,7 +473,7 @@ mod tests {
             ("many", "number"),
             ("5 / 0", "zero"),
             ("1e999", "too large"),
-            ("30-40k", "negative"),
+            ("300-400", "range"),
             ("3,5k", "comma"),
             ("3 5k", "operator"),
             ("350 (writes) 100", "operator"),

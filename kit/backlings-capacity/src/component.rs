@@ -6,7 +6,7 @@ use crate::units;
 const MAX_COUNT: u32 = 1_000_000;
 
 /// The highest hit ratio that a design may assume.
-const MAX_HIT: f64 = 0.95;
+pub(crate) const MAX_HIT: f64 = 0.95;
 /// The share of its request rate that a machine may use at peak.
 const MAX_UTILIZATION: f64 = 0.7;
 /// The probability that a machine is down.
@@ -46,7 +46,7 @@ impl Kind {
         Self::Blob,
     ];
 
-    fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Balancer => "balancer",
             Self::Service => "service",
@@ -100,6 +100,11 @@ impl Kind {
         matches!(self, Self::Cdn | Self::Blob)
     }
 
+    /// Whether a request's key decides its shard. A queue can be partitioned by sender instead.
+    pub(crate) fn is_sharded_by_key(self) -> bool {
+        matches!(self, Self::Cache | Self::Database)
+    }
+
     /// Returns a table of all types and their limits.
     pub(crate) fn table() -> Vec<String> {
         let row = |[kind, rate, p99, size, options]: [&str; 5]| {
@@ -132,23 +137,28 @@ impl Kind {
 pub(crate) struct Component {
     pub(crate) name: String,
     pub(crate) kind: Kind,
-    shards: f64,
+    /// The number of the line that defines it.
+    pub(crate) line: usize,
+    pub(crate) shards: f64,
     /// The number of machines per shard.
     pub(crate) replicas: f64,
     /// The fraction of reads that stop here.
     pub(crate) hit: f64,
+    /// How long a service collects writes before it sends them on, or 0.
+    pub(crate) batch_ms: f64,
 }
 
 impl Component {
     /// Parses a lowercase definition. The error says what to write instead.
-    pub(crate) fn parse(name: &str, definition: &str) -> Result<Self, String> {
+    pub(crate) fn parse(name: &str, line: usize, definition: &str) -> Result<Self, String> {
         let definition = definition
             .replace(" %", "%")
             .replace("load balancer", "balancer");
         let mut words = definition
             .split([' ', '\t', '='])
             .flat_map(split_at_commas)
-            .filter(|word| !word.is_empty());
+            .filter(|word| !word.is_empty())
+            .peekable();
 
         let word = words.next().unwrap_or_default();
         let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.is_called(word)) else {
@@ -159,9 +169,11 @@ impl Component {
         let mut component = Self {
             name: name.into(),
             kind,
+            line,
             shards: 1.0,
             replicas: 1.0,
             hit: 0.0,
+            batch_ms: 0.0,
         };
         while let Some(option) = words.next() {
             let value = words.next().unwrap_or_default();
@@ -174,6 +186,15 @@ impl Component {
                 "shards" if is_supported => component.shards = parse_count(option, value)?,
                 "replicas" if is_supported => component.replicas = parse_count(option, value)?,
                 "hit" if is_supported => component.hit = parse_hit(value)?,
+                "batch" if kind == Kind::Service => {
+                    let unit = words.next_if(|word| milliseconds_in(word).is_some());
+                    component.batch_ms = parse_batch(&[value, unit.unwrap_or("")].concat())?;
+                }
+                "batch" => {
+                    return Err(format!(
+                        "only a service has `batch`, so move it from this {word}"
+                    ));
+                }
                 _ => {
                     let options = kind.options().join("=N ");
                     return Err(format!(
@@ -188,8 +209,27 @@ impl Component {
     /// Returns the requests per second on each machine. If the component is stateful, each write
     /// goes to every replica of its shard.
     pub(crate) fn load(&self, reads: f64, writes: f64) -> f64 {
-        let copies = if self.gb() > 0.0 { self.replicas } else { 1.0 };
+        let copies = if self.is_stateful() {
+            self.replicas
+        } else {
+            1.0
+        };
         (reads + writes * copies) / (self.shards * self.replicas)
+    }
+
+    pub(crate) fn is_stateful(&self) -> bool {
+        self.gb() > 0.0
+    }
+
+    /// Returns how many more writes per second it can take for a moment, on top of a load per machine.
+    pub(crate) fn spare_writes(&self, load: f64) -> f64 {
+        (self.kind.limits().rate - load) / self.load(0.0, 1.0)
+    }
+
+    /// Returns the most writes per second that it sends on for one key. With `batch`, each replica
+    /// merges them into one write per batch. Otherwise, this is infinite.
+    pub(crate) fn max_writes_per_key(&self) -> f64 {
+        self.replicas * 1000.0 / self.batch_ms
     }
 
     /// Returns the highest load that leaves enough headroom.
@@ -253,4 +293,22 @@ fn parse_hit(value: &str) -> Result<f64, String> {
             MAX_HIT * 100.0
         )
     })
+}
+
+/// Parses a duration such as `50ms` or `2s` into milliseconds.
+fn parse_batch(value: &str) -> Result<f64, String> {
+    let duration =
+        units::split_number(value).and_then(|(number, unit)| Some(number * milliseconds_in(unit)?));
+    let duration = duration.filter(|it| it.is_finite()).map(f64::round);
+    duration.ok_or_else(|| {
+        "`batch` must be a time with a unit, as in `batch=50ms` or `batch=2s`".into()
+    })
+}
+
+fn milliseconds_in(unit: &str) -> Option<f64> {
+    match unit {
+        "ms" => Some(1.0),
+        "min" => Some(60_000.0),
+        _ => units::is_seconds(unit).then_some(1000.0),
+    }
 }

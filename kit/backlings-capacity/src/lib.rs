@@ -34,12 +34,20 @@
 mod calculation;
 mod check;
 mod component;
+mod fan_out;
+mod load;
 mod path;
+mod report;
 mod sheet;
 mod spelling;
+mod targets;
+#[cfg(test)]
+mod tests;
 mod units;
 mod workload;
 
-pub use check::{Category, Finding, Report, Scope};
+pub use check::Scope;
+pub use fan_out::{Accounts, FanOut};
+pub use report::{Category, Finding, Report};
 pub use units::Measure;
-pub use workload::{Flow, Workload};
+pub use workload::{Data, Flow, Workload};

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use crate::component::Kind;
 use crate::sheet::Sheet;
-use crate::workload::{Flow, Workload};
+use crate::workload::{Data, Flow, Workload};
 
 impl Sheet {
     /// Explains why a path can't serve one of the workload's flows.
@@ -16,9 +16,10 @@ impl Sheet {
     ) -> Option<String> {
         let kinds = self.kinds(path);
         let origin = if flow.internal {
-            self.internal_error(flow, path)
+            self.internal_error(workload, flow, path)
         } else {
-            client_error(&kinds)
+            let write = flow.reads.as_ref().and_then(|name| workload.flow(name));
+            client_error(&kinds, write.unwrap_or(flow).data)
                 .map(String::from)
                 .or_else(|| self.balancer_error(path))
         };
@@ -27,6 +28,16 @@ impl Sheet {
             .or_else(|| self.privacy_error(flow, path))
             .or_else(|| self.repeat_error(path, flow.reads.is_some()))
             .or_else(|| self.storage_error(workload, flow, path))
+            .or_else(|| self.acknowledgment_error(flow, path))
+    }
+
+    /// Removes the service that sends an internal read. It is already handling a request of another
+    /// flow, so naming it costs no time and no capacity.
+    pub(crate) fn without_caller<'p>(&self, flow: &Flow, path: &'p [usize]) -> &'p [usize] {
+        match self.kinds(path).as_slice() {
+            [Kind::Service, _, ..] if flow.internal && !flow.is_write() => &path[1..],
+            _ => path,
+        }
     }
 
     /// Explains why a flow that the learner added is impossible, whatever its purpose.
@@ -37,7 +48,7 @@ impl Sheet {
     }
 
     /// Returns the components that must hold all of a write flow's data. They are the stores on its
-    /// path that it is read from or, if it is never read, the largest one.
+    /// path that it is read from or, if it is never read, the largest one, which may be an archive.
     pub(crate) fn stores(&self, workload: &Workload, write: &Flow) -> BTreeSet<usize> {
         let candidates = self.possible_stores(write);
         let flows = workload.flows.iter();
@@ -46,7 +57,9 @@ impl Sheet {
         let mut stores: BTreeSet<usize> = ends.filter(|at| candidates.contains(at)).collect();
         if stores.is_empty() {
             let size = |at: &usize| self.components[*at].gb();
-            let candidates = candidates.into_iter();
+            let path = self.paths.get(&write.name).into_iter().flatten().copied();
+            let archives = path.filter(|at| self.components[*at].kind == Kind::Blob);
+            let candidates = candidates.into_iter().chain(archives);
             stores.extend(candidates.max_by(|one, two| size(one).total_cmp(&size(two))));
         }
         stores
@@ -57,7 +70,8 @@ impl Sheet {
         let path = self.paths.get(&write.name).into_iter().flatten().copied();
         let mut stores: Vec<usize> = path
             .filter(|at| match self.components[*at].kind {
-                Kind::Database | Kind::Blob => true,
+                Kind::Database => true,
+                Kind::Blob => write.data != Data::Records,
                 Kind::Cache => write.volatile,
                 _ => false,
             })
@@ -74,7 +88,7 @@ impl Sheet {
         path.iter().map(|at| self.components[*at].kind).collect()
     }
 
-    fn internal_error(&self, flow: &Flow, path: &[usize]) -> Option<String> {
+    fn internal_error(&self, workload: &Workload, flow: &Flow, path: &[usize]) -> Option<String> {
         match self.kinds(path).as_slice() {
             kinds if kinds.contains(&Kind::Cdn) => Some(MISPLACED_CDN.into()),
             [
@@ -87,8 +101,38 @@ impl Sheet {
                     "runs backward, because `{store}` can't call a service"
                 ))
             }
-            _ => None,
+            kinds if flow.needs_service && !kinds.contains(&Kind::Service) => {
+                Some("is work that a service has to do, so it must pass through one".into())
+            }
+            _ => self.push_error(workload, flow, path),
         }
+    }
+
+    /// Posts are pushed in the background, so a queue has to hand them over.
+    fn push_error(&self, workload: &Workload, flow: &Flow, path: &[usize]) -> Option<String> {
+        let source = workload.source_of_push(flow)?;
+        let has_queue = |path: &[usize]| self.kinds(path).contains(&Kind::Queue);
+        if flow.peak() == 0.0 || has_queue(path) || has_queue(self.paths.get(source)?) {
+            return None;
+        }
+        Some(format!(
+            "runs in the background, so it needs a queue, at its own start or at the end of `{source}`"
+        ))
+    }
+
+    fn acknowledgment_error(&self, flow: &Flow, path: &[usize]) -> Option<String> {
+        if !flow.synchronous {
+            return None;
+        }
+
+        let stores = self.possible_stores(flow);
+        let before_store = path.iter().take_while(|at| !stores.contains(at));
+        let mut components = before_store.map(|at| &self.components[*at]);
+        let queue = components.find(|it| it.kind == Kind::Queue)?;
+        Some(format!(
+            "must be stored before it is acknowledged, but the queue `{}` acknowledges it first",
+            queue.name
+        ))
     }
 
     /// A CDN without a hit ratio only forwards requests, which is fine for private data too.
@@ -100,7 +144,7 @@ impl Sheet {
         let mut components = path.iter().map(|at| &self.components[*at]);
         let cdn = components.find(|it| it.kind == Kind::Cdn && it.hit > 0.0)?;
         Some(format!(
-            "returns current data for one user, so `{}` can't serve it from a shared cache. \
+            "needs a response from your own service, so `{}` can't serve it from a shared cache. \
              Bypass the cdn, or use one without `hit`",
             cdn.name
         ))
@@ -139,17 +183,22 @@ impl Sheet {
 
     fn storage_error(&self, workload: &Workload, flow: &Flow, path: &[usize]) -> Option<String> {
         let Some(source) = &flow.reads else {
-            let error = if flow.volatile {
-                "must be stored in a cache, a database or a blob store"
-            } else {
-                "must be durable, but it never reaches a database or a blob store"
+            let has_blob = self.kinds(path).contains(&Kind::Blob);
+            let error = match (flow.data, flow.volatile) {
+                (Data::Records, _) if has_blob => {
+                    "has small records that are looked up or updated, which a blob store can only archive"
+                }
+                (Data::Records, true) => "must be stored in a cache or a database",
+                (Data::Records, false) => "must be durable, but it never reaches a database",
+                (_, true) => "must be stored in a cache, a database or a blob store",
+                (_, false) => "must be durable, but it never reaches a database or a blob store",
             };
             return self.possible_stores(flow).is_empty().then(|| error.into());
         };
         if self.kinds(path).contains(&Kind::Queue) {
             return Some("waits for its data, so it can't pass through a queue".into());
         }
-        let write = workload.flows.iter().find(|flow| flow.name == *source)?;
+        let write = workload.flow(source)?;
         let stores = self.possible_stores(write);
         let name = &self.components[*stores.first()?].name;
         (!stores.contains(path.last()?))
@@ -168,8 +217,11 @@ fn cdn_error(kinds: &[Kind]) -> Option<String> {
     misplaced.then(|| MISPLACED_CDN.into())
 }
 
-fn client_error(kinds: &[Kind]) -> Option<&'static str> {
+fn client_error(kinds: &[Kind], data: Data) -> Option<&'static str> {
     match behind_edge(kinds) {
+        [Kind::Blob, ..] if data != Data::Files => {
+            Some("doesn't transfer files, so clients can't use a blob store for it")
+        }
         rest if rest.iter().all(|kind| *kind == Kind::Blob) => None,
         // Object storage can announce an upload on a queue.
         [Kind::Blob, Kind::Queue, ..] => None,

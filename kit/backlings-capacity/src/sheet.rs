@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::calculation::evaluate;
+use crate::calculation::{evaluate, substitute};
 use crate::component::Component;
 use crate::spelling::did_you_mean;
-use crate::units::Measure;
+use crate::units::{self, Measure};
 use crate::workload::Workload;
 
-/// The words that may start a path without being components.
-const CLIENTS: [&str; 5] = ["client", "clients", "user", "users", "browser"];
+/// The words that may start a path without being components, also in the plural.
+const CLIENTS: &str = "client user browser phone driver rider provider buyer seller customer viewer \
+    player fan follower author sender device";
 /// The number of invalid flows to report. Each one is compared with every component for a suggestion.
 const MAX_INVALID_FLOWS: usize = 20;
 /// The largest number of components that an error lists.
@@ -21,6 +22,8 @@ pub(crate) enum Section {
     Estimates,
     Components,
     Flows,
+    /// Only a workload with a threshold of followers has this section.
+    Settings,
 }
 
 /// A line that couldn't be understood.
@@ -40,6 +43,10 @@ pub(crate) struct Sheet {
     /// The path of each flow, as indexes into `components`. This includes the flows that the
     /// learner added to those of the workload.
     pub(crate) paths: BTreeMap<String, Vec<usize>>,
+    /// The most followers that an account can have for its posts to be pushed.
+    pub(crate) threshold: Option<f64>,
+    /// The line of each entry, even if it is blank.
+    lines: BTreeMap<(Section, String), usize>,
     pub(crate) errors: Vec<LineError>,
     /// Messages about the text that has no effect.
     pub(crate) notes: Vec<String>,
@@ -56,7 +63,7 @@ impl Sheet {
     /// Parses as much as possible and collects the errors in line order.
     pub(crate) fn parse(text: &str, workload: &Workload) -> Self {
         let mut sheet = Self::default();
-        let mut entries = sheet.read_entries(text);
+        let mut entries = sheet.read_entries(text, workload);
         // Flows refer to components, wherever those are defined.
         entries.sort_by_key(|entry| entry.section);
         let component_names: Vec<&str> = entries
@@ -77,6 +84,7 @@ impl Sheet {
                 Section::Estimates => sheet.add_estimate(entry, workload),
                 Section::Components => sheet.add_component(entry),
                 Section::Flows => sheet.add_path(entry, &component_names),
+                Section::Settings => sheet.add_setting(entry),
             };
             if let Err(message) = result {
                 sheet.report(entry.line, Some(entry.section), &message);
@@ -93,6 +101,17 @@ impl Sheet {
         }
         sheet.errors.sort_by_key(|error| error.line);
         sheet
+    }
+
+    /// Returns the number of the line that has an entry.
+    pub(crate) fn line(&self, section: Section, name: &str) -> Option<usize> {
+        self.lines.get(&(section, name.into())).copied()
+    }
+
+    /// Returns the number of machines that count toward the budget.
+    pub(crate) fn machines(&self) -> f64 {
+        let each = self.components.iter().map(Component::machines);
+        each.fold(0.0, |all, next| all + next)
     }
 
     /// Returns a note if an entry is an estimate that nothing asks for, or sets an option twice.
@@ -122,7 +141,7 @@ impl Sheet {
                     "`{repeated_option}` is set twice, and only the last value counts."
                 ))
             }
-            Section::Flows => None,
+            Section::Flows | Section::Settings => None,
         }
     }
 
@@ -139,7 +158,7 @@ impl Sheet {
     }
 
     /// Splits the text into its non-blank entries, and reports the lines that are invalid or repeated.
-    fn read_entries<'a>(&mut self, text: &'a str) -> Vec<Entry<'a>> {
+    fn read_entries<'a>(&mut self, text: &'a str, workload: &Workload) -> Vec<Entry<'a>> {
         let mut entries = Vec::new();
         let mut defined_names = BTreeSet::new();
         let mut section = None;
@@ -160,11 +179,17 @@ impl Sheet {
                 "[estimates]" => section = Some(Section::Estimates),
                 "[components]" => section = Some(Section::Components),
                 "[flows]" => section = Some(Section::Flows),
+                "[settings]" if workload.fan_out.is_some() => section = Some(Section::Settings),
                 _ => match Entry::parse(line, section, content) {
-                    Ok(entry) if entry.value.is_empty() => {}
+                    Ok(entry) if entry.value.is_empty() => {
+                        self.lines
+                            .entry((entry.section, entry.name))
+                            .or_insert(line);
+                    }
                     Ok(entry) => {
                         let is_new = defined_names.insert((entry.section, entry.name.clone()));
                         if is_new {
+                            self.lines.insert((entry.section, entry.name.clone()), line);
                             entries.push(entry);
                         } else {
                             let message = format!("`{}` is defined twice; remove one", entry.name);
@@ -191,7 +216,12 @@ impl Sheet {
             None => return Ok(()),
         };
 
-        match evaluate(entry.value, measure) {
+        let calculation = substitute(entry.value, |name| {
+            let value = (*self.estimates.get(name)?)?;
+            let earlier = estimates.iter().find(|it| it.name == name);
+            Some((value, earlier.map_or(Measure::Qps, |it| it.measure)))
+        });
+        match evaluate(&calculation, measure) {
             Ok(evaluated) => {
                 self.estimates
                     .insert(entry.name.clone(), Some(evaluated.value));
@@ -215,8 +245,25 @@ impl Sheet {
     }
 
     fn add_component(&mut self, entry: &Entry<'_>) -> Result<(), String> {
-        let component = Component::parse(&entry.name, &entry.value.to_lowercase())?;
+        let component = Component::parse(&entry.name, entry.line, &entry.value.to_lowercase())?;
         self.components.push(component);
+        Ok(())
+    }
+
+    fn add_setting(&mut self, entry: &Entry<'_>) -> Result<(), String> {
+        if entry.name != "threshold" {
+            return Err(format!(
+                "unknown setting `{}`; the only one is `threshold`",
+                entry.name
+            ));
+        }
+
+        let value = entry.value.to_lowercase();
+        let value = value.trim_end_matches("followers").replace(' ', "");
+        if value != "none" {
+            let error = "`threshold` must be a number of followers, such as 0 or 50k, or `none`";
+            self.threshold = Some(units::integer(&value).ok_or(error)?);
+        }
         Ok(())
     }
 
@@ -226,7 +273,7 @@ impl Sheet {
         let path = value
             .split([' ', '\t', '>', ',', '→'])
             .filter(|name| !name.is_empty())
-            .skip_while(|name| CLIENTS.contains(name) && !components.contains(name))
+            .skip_while(|name| is_client(name) && !components.contains(name))
             .map(|name| position(name, components))
             .collect::<Result<Vec<_>, _>>()?;
         if path.is_empty() {
@@ -279,6 +326,11 @@ fn may_continue_entry(entry: &str, comment: &str) -> bool {
         }
         None => !comment.is_empty() && !entry.ends_with(char::is_whitespace),
     }
+}
+
+fn is_client(name: &str) -> bool {
+    let singular = name.strip_suffix('s').unwrap_or(name);
+    CLIENTS.split(' ').any(|client| client == singular)
 }
 
 /// Finds a component by name, or suggests what the learner may have meant.

@@ -16,6 +16,10 @@ const FILLERS: [&str; 8] = [
 ];
 /// The ways to write "per second", without spaces.
 const PER_SECOND: [&str; 6] = ["/s", "/sec", "/second", "persec", "persecond", "ps"];
+/// The ways to write "per day".
+const PER_DAY: [&str; 3] = ["/day", "per day", "a day"];
+/// The ways to write the unit of a divisor, as in `10M / 4 s`.
+const SECONDS: [&str; 6] = ["s", "sec", "secs", "second", "seconds", "s/day"];
 /// The symbols for powers of 1,024, from 1,024 upward.
 const BINARY_MULTIPLES: [&str; 6] = ["ki", "mi", "gi", "ti", "pi", "ei"];
 /// The words for powers of 1,000, from 1,000 upward.
@@ -104,6 +108,19 @@ impl Quantity {
 
 pub(crate) fn is_filler(word: &str) -> bool {
     FILLERS.iter().any(|it| it.eq_ignore_ascii_case(word))
+}
+
+pub(crate) fn is_seconds(unit: &str) -> bool {
+    SECONDS
+        .iter()
+        .any(|it| it.eq_ignore_ascii_case(unit.trim()))
+}
+
+/// Returns the rest of a unit that ends with "per day".
+pub(crate) fn strip_per_day(unit: &str) -> Option<String> {
+    let unit = unit.trim_end().replace("/ ", "/");
+    let rest = PER_DAY.iter().find_map(|it| unit.strip_suffix(it))?;
+    Some(rest.into())
 }
 
 /// Returns the value of a unit such as "k requests/s" or "Gbps".
@@ -210,7 +227,7 @@ fn requests(unit: &str) -> Option<f64> {
 fn is_request(word: &str) -> bool {
     const NOUNS: &str = "q r t op req request query queries read write call lookup check message \
         msg event update insert link url redirect post page fetch fetches upload download view \
-        commit change segment search searches trip location connection connect record";
+        commit change segment search searches trip like photo location connection connect record";
     let singular = word.strip_suffix('s').unwrap_or(word);
     NOUNS
         .split(' ')
@@ -278,4 +295,27 @@ pub(crate) fn factor(value: f64) -> String {
     } else {
         count(value)
     }
+}
+
+/// Formats an availability, such as "99.99%".
+pub(crate) fn percent(fraction: f64) -> String {
+    format!("{}%", (fraction * 1e7).round() / 1e5)
+}
+
+/// Formats a whole number in full, such as "1,404", so that it can't look the same as a nearby limit.
+pub(crate) fn exact(value: f64) -> String {
+    let digits = format!("{value:.0}");
+    let mut text = String::new();
+    for (index, digit) in digits.char_indices() {
+        if index > 0 && (digits.len() - index) % 3 == 0 {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}
+
+/// Compares a value with its limit, tolerating rounding errors when it is exactly at the limit.
+pub(crate) fn at_most(value: f64, limit: f64) -> bool {
+    value <= limit * (1.0 + 1e-12)
 }

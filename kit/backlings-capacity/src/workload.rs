@@ -1,6 +1,7 @@
 //! The load that a design must handle, and the blank capacity sheet that describes it.
 
 use crate::component::Kind;
+use crate::fan_out::FanOut;
 use crate::units::{self, Measure};
 
 /// The instructions in a blank capacity sheet. `{table}` stands for the component types.
@@ -19,6 +20,7 @@ const COMPONENT_HELP: &str = "\
 # - Machines = shards * replicas, each 99.9% available. A cdn or blob uses none.
 # - Replicas share a shard's reads, but each one applies all of its writes.
 # - A cache with `hit` (up to 95%) must hold hit / 4 of the bytes read in a day.
+# - A cdn with `hit` (up to 95%) can have a second cdn behind it.
 ";
 
 /// The rules for a path are left to the check, which explains any that is broken.
@@ -26,6 +28,7 @@ const FLOW_HELP: &str = "\
 # The path of each flow, such as: client -> lb -> api -> hot -> db
 # Latencies add up, but a write returns once it reaches a queue.
 # Volatile data may be stored in a cache without `hit`.
+# An internal read may start with the service that sends it, at no cost.
 ";
 
 /// The traffic and the targets of a design problem. End a literal with `..Workload::default()`,
@@ -38,6 +41,8 @@ pub struct Workload {
     pub machines: u32,
     /// The types of requests.
     pub flows: Vec<Flow>,
+    /// The two flows whose rates depend on a threshold of followers.
+    pub fan_out: Option<FanOut>,
 }
 
 /// One type of request. End a literal with `..Flow::default()`, because a later release may add fields.
@@ -65,8 +70,31 @@ pub struct Flow {
     pub internal: bool,
     /// Whether every response has to come from the system itself, so that a CDN can't cache it.
     pub private: bool,
+    /// What a write stores.
+    pub data: Data,
+    /// Whether an internal write is work in its own right, so that it has to pass through a service.
+    pub needs_service: bool,
+    /// Whether a write has to be stored before it is acknowledged, so that no queue can come first.
+    pub synchronous: bool,
+    /// How soon a write has to reach its store, in seconds.
+    pub deadline_s: Option<f64>,
+    /// The requests for a hot key, which all land on one shard. They come on top of `requests`, and this
+    /// is their share of those.
+    pub hot: f64,
     /// The quantities that the learner estimates.
     pub estimate: Vec<Measure>,
+}
+
+/// What a write stores, which decides how it may use a blob store.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Data {
+    /// Media and other large files, which clients may upload to a blob store and download from it.
+    #[default]
+    Files,
+    /// Small items that are only appended. The system may collect them in a blob store.
+    Events,
+    /// Small items that are looked up or updated. A blob store can only archive them.
+    Records,
 }
 
 /// A quantity that the learner is asked to estimate.
@@ -79,6 +107,10 @@ pub(crate) struct Estimate {
 }
 
 impl Flow {
+    pub(crate) fn is_write(&self) -> bool {
+        self.reads.is_none()
+    }
+
     fn per_day(&self) -> f64 {
         self.requests.iter().product::<f64>() / self.days.unwrap_or(1.0)
     }
@@ -143,6 +175,10 @@ impl Flow {
 }
 
 impl Workload {
+    pub(crate) fn flow(&self, name: &str) -> Option<&Flow> {
+        self.flows.iter().find(|flow| flow.name == name)
+    }
+
     pub(crate) fn estimates(&self) -> Vec<Estimate> {
         let each = self.flows.iter().flat_map(|flow| {
             let measures = flow.estimate.iter();
@@ -173,9 +209,4 @@ impl Workload {
         }
         sheet
     }
-}
-
-/// Formats an availability, such as "99.99%".
-pub(crate) fn percent(fraction: f64) -> String {
-    format!("{}%", (fraction * 1e7).round() / 1e5)
 }

@@ -3,6 +3,9 @@
 use backlings_capacity as model;
 use backlings_course::escape_controls;
 
+/// How many problems the learner is asked to fix at a time.
+const MAX_SHOWN: usize = 5;
+
 /// A problem in a capacity sheet.
 #[derive(Clone, Debug)]
 pub struct Finding {
@@ -23,8 +26,13 @@ impl Finding {
 
 impl From<model::Finding> for Finding {
     fn from(finding: model::Finding) -> Self {
+        let category = finding.category;
+        let message = escape_controls(&finding.message);
         Self {
-            message: escape_controls(&finding.to_string()).into_owned(),
+            message: match finding.line {
+                Some(line) => format!("{category} on line {line}: {message}"),
+                None => format!("{category}: {message}"),
+            },
             solution: finding.solution,
         }
     }
@@ -42,16 +50,21 @@ pub struct Report {
 }
 
 impl Report {
-    /// Describes the findings, and the correct estimates if `reveal` is set.
+    /// Describes the first few findings or, if `reveal` is set, all of them with their calculations.
     pub fn describe(&self, reveal: bool) -> Vec<String> {
-        let describe = |finding: &Finding| {
-            if reveal {
-                finding.with_solution()
-            } else {
-                finding.message.clone()
-            }
-        };
-        self.findings.iter().map(describe).collect()
+        if reveal {
+            return self.findings.iter().map(Finding::with_solution).collect();
+        }
+
+        let (shown, hidden) = self.findings.split_at(self.findings.len().min(MAX_SHOWN));
+        let mut lines = Vec::from_iter(shown.iter().map(|it| it.message.clone()));
+        if !hidden.is_empty() {
+            lines.push(format!(
+                "Fix these first. {} more will follow.",
+                hidden.len()
+            ));
+        }
+        lines
     }
 
     /// Returns the report for a sheet that couldn't be read.

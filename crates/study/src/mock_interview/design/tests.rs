@@ -1,4 +1,4 @@
-//! Tests the capacity check, on a small workload and on the official course's design problems.
+//! Tests the official course's design problems. The capacity model's crate tests its rules.
 
 use std::fs;
 use std::path::Path;
@@ -6,56 +6,11 @@ use std::path::Path;
 use backlings_base::text::one_line;
 use backlings_course::Scope;
 
-use super::{Answer, DesignProblem, Material, Report, SHEET, Workload, documents};
+use super::{Answer, DesignProblem, Material, Report, SHEET, documents};
 use crate::fixture::{GUIDE, course};
 
-/// At peak, there are 2,000 writes and 20,000 reads per second. The notes take 3 TB.
-const WORKLOAD: &str = r#"
-availability = 0.9999
-machines = 40
-
-[[flow]]
-name = "save"
-about = "Many notes."
-requests = [86400, 1000]
-peak_factor = 2
-bytes = 1000
-stored = [3e9]
-p99_ms = 40
-estimate = ["qps", "storage", "bandwidth"]
-
-[[flow]]
-name = "load"
-about = "Even more reads."
-reads = "save"
-requests = [86400, 10000]
-peak_factor = 2
-bytes = 1000
-p99_ms = 40
-"#;
-
-const GOOD: &str = "\
-[estimates]
-save_qps = 2k
-save_storage = 3 TB
-save_bandwidth = 2 MB/s
-[components]
-lb = balancer replicas=2
-api = service replicas=16
-hot = cache shards=3 replicas=2 hit=80%
-db = database shards=2 replicas=2
-[flows]
-save = lb -> api -> db
-load = lb -> api -> hot -> db
-";
-
-fn check(sheet: &str) -> Report {
-    let workload: Workload = toml::from_str(WORKLOAD).unwrap();
-    workload.check(sheet, Scope::All)
-}
-
 fn findings(report: &Report) -> String {
-    report.describe(false).join("\n")
+    report.describe(true).join("\n")
 }
 
 #[track_caller]
@@ -79,107 +34,6 @@ fn official_designs() -> impl Iterator<Item = (&'static str, Material)> {
         .designs
         .iter()
         .map(move |it| (it.name.as_str(), load(it)))
-}
-
-#[test]
-fn the_capacity_check_names_each_kind_of_mistake() {
-    #[rustfmt::skip]
-    let mistakes = [
-        ("2k", "2401", "Wrong estimate: `save_qps` = 2.4k is too high"),
-        ("3 TB", "3 GB", "`save_storage` = 3 GB is too low"),
-        ("2 MB/s", "2 Mb/s", "`save_bandwidth` = 250 KB/s is too low"),
-        ("2k", "", "Missing: `save_qps` has no estimate"),
-        ("replicas=16", "replicas=15", "Bottleneck: `api` gets 1.47k requests/s per machine"),
-        ("api -> hot -> db", "api -> db", "Bottleneck: `db` gets 6k requests/s"),
-        ("balancer replicas=2", "balancer", "Single point of failure: `lb`"),
-        ("balancer replicas=2", "balancer", "`load` is 99.8998% available"),
-        ("shards=2 replicas=2", "replicas=4", "`db` must hold 3 TB, but its shards hold 2 TB"),
-        ("shards=3", "shards=2", "`hot` must hold 173 GB"),
-        ("api -> db", "api -> api -> db", "`save` has a p99 of 51 ms"),
-        ("replicas=16", "replicas=29", "Over budget: you use 41 machines"),
-        ("api -> db", "api -> hot", "`save` must be durable"),
-        ("hot -> db", "hot", "`load` must end at `db`"),
-        ("save = lb -> api", "save = api", "must start at a balancer"),
-        ("save = lb -> api", "save = lb", "must pass through a service"),
-        ("api -> db", "db -> api", "`save` goes from `lb` to `db`"),
-        ("hot -> db", "hot -> hot -> db", "`load` passes through `hot` twice"),
-        ("[flows]", "[flows]\nstats = lb -> db", "`stats` goes from `lb` to `db`"),
-        ("[flows]", "spare = queue replicas=13\n[flows]", "you use 41 machines"),
-        ("load =", "loads =", "`load` has no path. Is `loads` a typo?"),
-        ("cache shards=3 replicas=2", "cdn", "`load` can't use a cdn there"),
-        ("3 TB", "3000", "line 3: expected a size with a unit"),
-        ("2k", "2,0k", "line 2: expected a number"),
-        ("2k", "NaN", "line 2: expected a number"),
-        ("= database", "= mainframe", "line 9: expected a type"),
-        ("hit=80%", "hit=99%", "line 8: `hit` must be a ratio from 0% to 95%"),
-        ("replicas=16", "shards=16", "line 7: a service has no option `shards`"),
-        ("api -> db", "apis -> db", "line 11: unknown component `apis`; did you mean `api`?"),
-        ("[flows]", "db = blob\n[flows]", "line 10: `db` is defined twice"),
-        ("[flows]", "[flow]", "line 10: expected [estimates], [components] or [flows]"),
-    ];
-    for (from, to, expected) in mistakes {
-        assert_finds(&check(&GOOD.replacen(from, to, 1)), expected);
-    }
-}
-
-#[test]
-fn a_sheet_can_be_written_in_many_ways() {
-    let asynchronous = GOOD
-        .replace("[flows]", "jobs = queue replicas=2\n[flows]")
-        .replace("api -> db", "api > jobs > hot > db");
-    let extras = GOOD
-        .replace(
-            "[components]",
-            "load_qps = 20k\n[components]\nspare = cache",
-        )
-        .replace(
-            "[flows]",
-            "events = queue replicas=2\n[flows]\nclicks = api -> events",
-        );
-    for text in [
-        format!("\u{feff}{}", GOOD.replace('\n', " # a comment\r\n")),
-        GOOD.to_uppercase(),
-        GOOD.replace("2k", "~2,400/s").replace("2 MB/s", "16Mbps"),
-        GOOD.replace("3 TB", "3e3gb").replace("80%", "0.8"),
-        GOOD.replace("2k", "2k requests/s"),
-        GOOD.replace("2k", "20 (writes) * 100"),
-        GOOD.replace("2k", "0.17B / (24 * 3600)"),
-        GOOD.replace("2k", "20*100")
-            .replace("= database", "= Postgres")
-            .replace("= lb", "= client -> lb"),
-        asynchronous,
-        extras,
-    ] {
-        assert_passes(&check(&text), &text);
-    }
-}
-
-#[test]
-fn whatever_has_no_effect_gets_a_note() {
-    assert_eq!(check(GOOD).notes, [""; 0]);
-    for (from, to, expected) in [
-        ("2k", "20 (x 100)", "Line 2: `(x 100)`"),
-        (
-            "shards=2 replicas=2",
-            "shards=2; replicas=2",
-            "`; replicas=2`",
-        ),
-        ("hot -> db", "hot -> db#2", "`#2`"),
-        ("[flows]", "[flows]\nstats = client", "`stats` is ignored"),
-        ("3 TB", "3 TB\nstats_qps = 5k/day", "`k/day`"),
-    ] {
-        let notes = check(&GOOD.replacen(from, to, 1)).notes.concat();
-        assert!(notes.contains(expected), "{to}: {notes}");
-    }
-}
-
-#[test]
-fn thousands_of_invalid_flows_make_a_short_report() {
-    let components = String::from_iter((0..2000).map(|it| format!("c{it} = db\n")));
-    let flows = String::from_iter((0..2000).map(|it| format!("f{it} = unknown\n")));
-    let report = check(&format!("[components]\n{components}[flows]\n{flows}"));
-    assert_finds(&report, "too many flows");
-    assert!(findings(&report).len() < 5000);
 }
 
 #[test]
@@ -229,7 +83,7 @@ fn sound_sheets_pass_and_unsound_sheets_fail() {
                 }
             };
             assert_passes(&report, &path);
-            assert!(report.passed.concat().contains("isn't checked"), "{path}");
+            assert!(report.notes.concat().contains("isn't checked"), "{path}");
             assert_finds(
                 &check(&format!("{text}\n[estimates]\n{rate}")),
                 "Bottleneck",
@@ -309,6 +163,48 @@ fn sound_variants_of_the_model_answers_pass() {
         let (sheet, report) = check_variant(design, replacements);
         assert_passes(&report, &sheet);
     }
+}
+
+#[test]
+fn shortcuts_in_the_official_designs_fail() {
+    const STORES: &str = "b = blob\nq = queue replicas=2\n[flows]";
+    #[rustfmt::skip]
+    let shortcuts = [
+        ("instagram", "like = lb -> api -> likes -> events", "like = b", "can't use a blob store"),
+        ("instagram", "api -> likes -> events", "api -> q -> b", "can only archive"),
+        ("instagram", "feed = lb -> api -> photo_cache -> photos", "feed = b", "can't use a blob store"),
+        ("payments", "webhook = lb -> api -> db", "webhook = b", "can't use a blob store"),
+        ("payments", "ledger = workers -> db", "ledger = q -> b", "can only archive"),
+        ("payments", "pay = lb -> api -> db", "pay = lb -> api -> q -> db", "before it is acknowledged"),
+        ("twitter_feed", "workers -> timelines", "timelines", "must pass through one"),
+        ("web_crawler", "fetch = fetchers -> ", "fetch = ", "must pass through one"),
+    ];
+    for (design, from, to, expected) in shortcuts {
+        let (_, report) = check_variant(design, &[("[flows]", STORES), (from, to)]);
+        assert_finds(&report, expected);
+    }
+}
+
+#[test]
+fn a_path_may_name_its_caller() {
+    for (design, from, to) in [
+        ("twitter_feed", "hydrate = ", "hydrate = api -> "),
+        ("whatsapp", "route = ", "route = gateways -> "),
+        ("uber", "location = ", "location = driver -> "),
+        ("payments", "webhook = ", "webhook = provider -> "),
+    ] {
+        let (sheet, report) = check_variant(design, &[(from, to)]);
+        assert_passes(&report, &sheet);
+    }
+}
+
+#[test]
+fn a_long_list_of_problems_is_cut_short_until_the_answers_are_revealed() {
+    let (_, material) = official_designs().find(|it| it.0 == "instagram").unwrap();
+    let report = material.workload.check("", Scope::All);
+    assert_eq!(report.describe(true).len(), 10);
+    assert_eq!(report.describe(false).len(), 6);
+    assert!(report.describe(false)[5].contains("5 more"));
 }
 
 /// Replaces text in a design's model answer, and returns the sheet with its report.

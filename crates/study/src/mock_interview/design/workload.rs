@@ -39,6 +39,12 @@ struct Flow {
     #[serde(default)]
     private: bool,
     #[serde(default)]
+    data: Data,
+    #[serde(default)]
+    needs_service: bool,
+    #[serde(default)]
+    synchronous: bool,
+    #[serde(default)]
     estimate: Vec<Measure>,
 }
 
@@ -48,6 +54,15 @@ enum Measure {
     Qps,
     Storage,
     Bandwidth,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Data {
+    #[default]
+    Files,
+    Events,
+    Records,
 }
 
 impl Flow {
@@ -69,6 +84,13 @@ impl Flow {
             volatile: self.volatile,
             internal: self.internal,
             private: self.private,
+            data: match self.data {
+                Data::Files => model::Data::Files,
+                Data::Events => model::Data::Events,
+                Data::Records => model::Data::Records,
+            },
+            needs_service: self.needs_service,
+            synchronous: self.synchronous,
             estimate: measures.collect(),
             ..model::Flow::default()
         }
@@ -137,6 +159,11 @@ impl Workload {
 
         if flow.private && flow.reads.is_none() {
             return Some("`private` needs `reads`, because only a read can be cached");
+        }
+        let has_rule_for_writes =
+            flow.data != Data::Files || flow.needs_service || flow.synchronous;
+        if has_rule_for_writes && flow.reads.is_some() {
+            return Some("`data`, `needs_service` and `synchronous` are only for write flows");
         }
         if flow.estimate.contains(&Measure::Storage) && flow.stored.is_empty() {
             return Some("a storage estimate needs `stored`");

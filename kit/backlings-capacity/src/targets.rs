@@ -1,0 +1,181 @@
+//! Checks a design against its targets for latency, delay, availability and the number of machines.
+
+use std::collections::BTreeSet;
+
+use crate::component::{Component, Kind};
+use crate::load::Demand;
+use crate::report::{Category, Overload, Report};
+use crate::sheet::{Section, Sheet};
+use crate::units::{at_most, count, percent};
+use crate::workload::{Flow, Workload};
+
+/// The number of components that a message about the budget names.
+const MAX_COSTLIEST: usize = 3;
+
+impl Workload {
+    /// Reports every flow that is too slow, but only the least available one, because one weak
+    /// component usually affects all flows.
+    pub(crate) fn check_targets(&self, sheet: &Sheet, demands: &[Demand], report: &mut Report) {
+        let mut worst_flow = "";
+        let mut worst_availability = 1.0;
+        for flow in &self.flows {
+            let Some(path) = sheet.paths.get(&flow.name) else {
+                continue;
+            };
+
+            check_latency(sheet, flow, path, report);
+            self.check_delay(sheet, flow, path, demands, report);
+
+            let availability: f64 = BTreeSet::from_iter(synchronous_part(sheet, flow, path))
+                .into_iter()
+                .map(|at| &sheet.components[*at])
+                .filter(|component| !component.kind.is_managed())
+                .map(Component::availability)
+                .product();
+            if availability < worst_availability {
+                worst_flow = &flow.name;
+                worst_availability = availability;
+            }
+        }
+
+        if !at_most(self.availability, worst_availability) {
+            let actual = percent(worst_availability);
+            let target = percent(self.availability);
+            let message =
+                format!("`{worst_flow}` is {actual} available, but the target is {target}.");
+            let line = sheet.line(Section::Flows, worst_flow);
+            report.add(Category::Target, line, message);
+        }
+    }
+
+    /// Checks how long a write takes to reach its store. It waits for each batch on the way, and the
+    /// writes of the largest pushed post have to get through the component with the least to spare.
+    fn check_delay(
+        &self,
+        sheet: &Sheet,
+        flow: &Flow,
+        path: &[usize],
+        demands: &[Demand],
+        report: &mut Report,
+    ) {
+        let stores = sheet.stores(self, flow);
+        let last_store = path.iter().rposition(|at| stores.contains(at));
+        let (Some(deadline), Some(last_store)) = (flow.deadline_s, last_store) else {
+            return;
+        };
+
+        let name = &flow.name;
+        let hops = path[..=last_store].iter();
+        let components = hops.clone().map(|at| &sheet.components[*at]);
+        let waiting: f64 = components.clone().map(|it| it.batch_ms / 1000.0).sum();
+        if !at_most(waiting, deadline) {
+            let waiting = count(waiting);
+            let message = format!(
+                "`{name}` waits {waiting} s for its batch, but it must be stored within {deadline} s."
+            );
+            let longest = components.max_by(|one, two| one.batch_ms.total_cmp(&two.batch_ms));
+            report.add(Category::Target, longest.map(|it| it.line), message);
+            return;
+        }
+
+        let spare_rates = hops.map(|at| {
+            let component = &sheet.components[*at];
+            (
+                component,
+                component.spare_writes(demands[*at].load(component)),
+            )
+        });
+        let narrowest = spare_rates.min_by(|one, two| one.1.total_cmp(&two.1));
+        // A component with nothing to spare has been reported as a bottleneck.
+        if let Some(followers) = self.largest_push(flow)
+            && let Some((component, spare)) = narrowest
+            && spare > 0.0
+            && !at_most(waiting + followers / spare, deadline)
+        {
+            let delay = count(((waiting + followers / spare) * 100.0).ceil() / 100.0);
+            let followers = count(followers);
+            let overload = Overload {
+                summary: format!("`{name}` misses its deadline of {deadline} s."),
+                arithmetic: format!(
+                    "`{name}` takes {delay} s to push one post to {followers} followers, because `{}` \
+                     has {} writes/s to spare at peak. The deadline is {deadline} s.",
+                    component.name,
+                    count(spare)
+                ),
+                advice: "Add capacity there, or push fewer accounts.".into(),
+            };
+            report.add_overload(Category::Target, Some(component.line), overload);
+        }
+    }
+
+    /// Reports a design with too many machines, and points to the component that could save the most.
+    pub(crate) fn check_budget(&self, sheet: &Sheet, demands: &[Demand], report: &mut Report) {
+        let machines = sheet.machines();
+        let budget = self.machines;
+        if machines <= budget.into() {
+            return;
+        }
+
+        let mut by_cost = Vec::from_iter(sheet.components.iter().filter(|it| it.machines() > 0.0));
+        by_cost.sort_by(|one, two| two.machines().total_cmp(&one.machines()));
+        let costliest: Vec<String> = by_cost
+            .iter()
+            .take(MAX_COSTLIEST)
+            .map(|it| format!("{} in the {} `{}`", it.machines(), it.kind.name(), it.name))
+            .collect();
+        let message = format!(
+            "you use {machines} machines, but the budget is {budget}. The most are {}.",
+            costliest.join(", ")
+        );
+
+        // The traffic dictates the size of a stateless component, whereas a store can be replaced.
+        let avoidable = sheet
+            .components
+            .iter()
+            .zip(demands)
+            .map(|(component, demand)| {
+                let needed = if component.is_stateful() {
+                    0.0
+                } else {
+                    demand.load(component) / component.safe_load()
+                };
+                (component.line, component.machines() * (1.0 - needed))
+            });
+        let most_avoidable = avoidable.max_by(|one, two| one.1.total_cmp(&two.1));
+        report.add(Category::Budget, most_avoidable.map(|it| it.0), message);
+    }
+}
+
+/// Returns the hops that a request waits for. A write returns once it reaches a queue.
+fn synchronous_part<'p>(sheet: &Sheet, flow: &Flow, path: &'p [usize]) -> &'p [usize] {
+    let queue = sheet.kinds(path).iter().position(|it| *it == Kind::Queue);
+    match queue {
+        Some(queue) if flow.is_write() => &path[..=queue],
+        _ => path,
+    }
+}
+
+fn check_latency(sheet: &Sheet, flow: &Flow, path: &[usize], report: &mut Report) {
+    let mut p99 = 0.0;
+    let mut terms = Vec::new();
+    for at in synchronous_part(sheet, flow, sheet.without_caller(flow, path)) {
+        let component = &sheet.components[*at];
+        let latency = component.kind.limits().p99_ms;
+        p99 += latency;
+        terms.push(format!("{latency} in `{}`", component.name));
+
+        if flow.is_write() && component.batch_ms > 0.0 {
+            p99 += component.batch_ms;
+            terms.push(format!("{} for its batch", component.batch_ms));
+        }
+    }
+
+    let name = &flow.name;
+    let target = flow.p99_ms;
+    if !at_most(p99, target) {
+        let sum = terms.join(" + ");
+        let message =
+            format!("`{name}` has a p99 of {p99} ms ({sum}), but the target is {target} ms.");
+        report.add(Category::Target, sheet.line(Section::Flows, name), message);
+    }
+}
