@@ -154,6 +154,9 @@ Go to week {}.
 fn unit_section(course: &Course, plan: &Plan<'_>, unit: &Unit<'_>) -> String {
     let heading = escape_markdown(&unit.heading());
     let mut text = format!("\n## {heading}\n\n{}\n", escape_markdown(&unit.why));
+    if !unit.interviews.is_empty() {
+        text += &format!("\nTimed interviews: `{}`.\n", unit.interviews.join("`, `"));
+    }
 
     let assignments: Vec<_> = unit.assignments().collect();
     for week in assignments.chunk_by(|one, next| one.first.week == next.first.week) {

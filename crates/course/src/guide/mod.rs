@@ -246,6 +246,14 @@ impl Course {
             }
         }
 
+        for roadmap in self.roadmaps() {
+            let place = format!("roadmap \"{}\"", roadmap.name);
+            let interviews = roadmap.blocks().flat_map(|block| &block.interviews);
+            for name in interviews.filter(|name| guide.design(name).is_none()) {
+                errors.push(names::dangling(&place, "design", name));
+            }
+        }
+
         for metric in &guide.metrics {
             errors.extend(self.metric_errors(metric));
         }

@@ -87,6 +87,8 @@ pub struct Block {
     pub focus: Vec<String>,
     /// The practice goals.
     pub practice: Vec<Practice>,
+    /// The names of the design problems that suit these weeks as mock interviews. They are optional.
+    pub interviews: Vec<String>,
 }
 
 /// A practice goal, which selects exercises by name, by a filter, or both.

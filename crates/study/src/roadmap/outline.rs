@@ -20,6 +20,8 @@ pub struct Unit<'c> {
     pub theme: String,
     /// One sentence on why it matters, if the course has one.
     pub why: String,
+    /// The commands that start its mock design interviews.
+    pub interviews: Vec<String>,
     pub entries: Vec<Entry<'c>>,
 }
 
@@ -297,6 +299,12 @@ impl<'c> Builder<'c, '_> {
             label: capitalized(&block.weeks_label()),
             theme: theme(self.course, block),
             why: block.why.clone(),
+            interviews: Vec::from_iter(
+                block
+                    .interviews
+                    .iter()
+                    .map(|it| format!("backlings mock design {it}")),
+            ),
             entries: steps.into_iter().flat_map(|it| self.entries(it)).collect(),
         };
         unit.assign_weeks();

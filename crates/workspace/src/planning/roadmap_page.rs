@@ -75,6 +75,13 @@ fn unit_section(unit: &Unit<'_>, unfinished: &[Unfinished], expanded: Expanded) 
     let heading = escape_markdown(&unit.heading());
     let summary = format!("{} {facts}", escape_markdown(&unit.why));
     let mut text = format!("\n## {heading}\n\n{}\n", summary.trim());
+    if !unit.interviews.is_empty() {
+        let _ = writeln!(
+            text,
+            "\nTimed interviews: `{}`.",
+            unit.interviews.join("`, `")
+        );
+    }
 
     for week in unit.entries.chunk_by(|one, next| one.week == next.week) {
         let has_several_weeks = week.len() < unit.entries.len();

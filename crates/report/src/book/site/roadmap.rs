@@ -34,6 +34,11 @@ pub(super) fn page(course: &Course, roadmap: &Roadmap) -> Page {
             "<p>{} <small>{time}</small></p>\n<ul>\n{items}</ul>\n",
             escape(&unit.why)
         );
+        if !unit.interviews.is_empty() {
+            let commands = Vec::from_iter(unit.interviews.iter().map(|it| escape(it)));
+            let commands = commands.join("</code>, <code>");
+            body += &format!("<p>Timed interviews: <code>{commands}</code>.</p>\n");
+        }
     }
     Page::new(roadmap_path(roadmap), &roadmap.title, &body)
 }
