@@ -11,6 +11,7 @@ mod course;
 mod course_pages;
 #[cfg(target_os = "linux")]
 mod cross;
+mod designs;
 mod embedding;
 mod estimates;
 mod exercise_keys;

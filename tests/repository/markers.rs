@@ -60,6 +60,14 @@ fn value_after<'a>(label: &str, marker: &'a str, writers: &[&str]) -> &'a str {
 }
 
 #[test]
+fn the_summary_of_a_design() {
+    assert_written(
+        markers::DESIGN_SUMMARY,
+        &["backlings-capacity/src/check.rs"],
+    );
+}
+
+#[test]
 fn unfinished_code() {
     assert_written(
         markers::TODO_PREFIX,

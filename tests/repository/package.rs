@@ -61,6 +61,22 @@ fn the_packaged_kit_links_to_every_file_of_the_kit() {
 }
 
 #[test]
+fn the_kits_lock_files_have_the_capacity_model_of_this_release() {
+    let entry = format!(
+        "name = \"backlings-capacity\"\nversion = \"{}\"",
+        env!("CARGO_PKG_VERSION")
+    );
+    for dir in ["kit/groups", "kit/groups/design"] {
+        let lock = std::fs::read_to_string(root().join(dir).join("Cargo.lock")).unwrap();
+        let lock = lock.replace("\r\n", "\n");
+        assert!(
+            lock.contains(&entry),
+            "run `cargo update --workspace` in {dir}"
+        );
+    }
+}
+
+#[test]
 #[ignore = "slow tier"]
 fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
     /// crates.io allows 10 MiB, so this fails while there is still time to split a package.

@@ -61,7 +61,7 @@ impl Sheet {
             demand.hot_reads += on_one_shard;
             let is_last_hop = hop == path.len();
             if !is_last_hop {
-                demand.gb += component.working_set_gb(traffic.gb_per_day * (spread + hot));
+                demand.gb += component.working_set_gb(traffic.gb_per_day * spread);
             }
 
             spread *= 1.0 - component.hit;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Runner, escape_controls};
-use backlings_judge::markers::TODO_PREFIX;
+use backlings_judge::markers::{DESIGN_SUMMARY, TODO_PREFIX};
 use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
 
 use crate::check::finding::{Finding, Rule};
@@ -215,7 +215,8 @@ pub fn solution(
         return Vec::new();
     };
     let mut findings = warnings(Rule::Solution, &place, first);
-    findings.extend(first.notes.iter().map(|note| finding(note.clone())));
+    let is_flaw = |note: &&String| !note.starts_with(DESIGN_SUMMARY);
+    findings.extend(first.notes.iter().filter(is_flaw).cloned().map(finding));
     findings.extend(too_slow(exercise, verdicts, slowdown));
     findings.extend(unrequired_tests(exercise, files, first));
     findings
