@@ -111,9 +111,9 @@ fn template(workload: &Workload, has_queue: bool) -> String {
 /// More machines in one component never hurt another, unless it batches. It is therefore enough to try
 /// every size of each component while the others are huge, and to add up the smallest that work.
 fn passes_at_some_counts(workload: &Workload, sheet: &str) -> bool {
-    assert!(!sheet.contains("batch="));
     let budget = workload.machines;
     let lines: Vec<&str> = sheet.lines().filter(|it| !it.starts_with('#')).collect();
+    assert!(lines.iter().all(|it| !it.contains("batch=")));
 
     let works = |resized: usize, counts: (u32, u32)| {
         let resize = |(index, line): (usize, &&str)| {

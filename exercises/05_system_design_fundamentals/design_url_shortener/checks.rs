@@ -15,8 +15,16 @@ pub fn estimates(workload: &Workload) {
 }
 
 /// Fails unless the design carries the workload of part 2.
-pub fn first_design(workload: &Workload) {
-    require_pass(&check(workload, Scope::Architecture), "step 2");
+pub fn first_design(workload: &Workload, last: &Workload) {
+    let mut report = check(workload, Scope::Architecture);
+
+    // A design that is sized for part 3 looks wasteful here, so that part judges its budget.
+    let is_budget = |finding: &Finding| finding.category == Category::Budget;
+    let last_report = check(last, Scope::Architecture);
+    if last_report.findings.iter().all(is_budget) {
+        report.findings.retain(|finding| !is_budget(finding));
+    }
+    require_pass(&report, "step 2");
 }
 
 /// Fails unless the design carries the workload of part 3, and otherwise lists its utilization.
@@ -55,12 +63,13 @@ fn require_pass(report: &Report, step: &str) {
     let Some((first, others)) = mistakes.split_first() else {
         return;
     };
-    let mut message = format!("{}: {}", first.category, first.message);
+
+    // Known mistakes are recognized by the message, so whatever varies between sheets is printed.
     if let Some(line) = first.line {
-        message = format!("{SHEET}:{line}: {message}");
+        println!("see {SHEET}:{line}");
     }
     if !others.is_empty() {
-        message += &format!("\nProblems after this one: {}", others.len());
+        println!("further problems: {}", others.len());
     }
-    panic!("{message}");
+    panic!("{}: {}", first.category, first.message);
 }

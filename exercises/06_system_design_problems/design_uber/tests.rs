@@ -10,7 +10,7 @@ fn the_estimates_are_within_20_percent() {
 
 #[test]
 fn the_design_carries_the_load() {
-    checks::first_design(&workload::part_2());
+    checks::first_design(&workload::part_2(), &workload::part_3());
 }
 
 #[test]

@@ -121,10 +121,10 @@ impl Workload {
         let costliest: Vec<String> = by_cost
             .iter()
             .take(MAX_COSTLIEST)
-            .map(|it| format!("{} in the {} `{}`", it.machines(), it.kind.name(), it.name))
+            .map(|it| format!("{} for the {} `{}`", it.machines(), it.kind.name(), it.name))
             .collect();
         let message = format!(
-            "you use {machines} machines, but the budget is {budget}. The most are {}.",
+            "you use {machines} machines, but the budget is {budget}. That includes {}.",
             costliest.join(", ")
         );
 

@@ -184,7 +184,7 @@ fn a_failure_shows_its_arithmetic_and_its_line() {
         ("shards=3", "shards=2", "line 8: Out of space: `hot` must hold 173 GB, but its shards hold 128 GB"),
         ("api -> db", "api -> api -> db", "(1 in `lb` + 20 in `api` + 20 in `api` + 10 in `db`)"),
         ("shards=2 replicas=2", "shards=2 replicas=9", "line 9: Over budget"),
-        ("replicas=16", "replicas=29", "The most are 29 in the service `api`, 6 in the cache `hot`"),
+        ("replicas=16", "replicas=29", "That includes 29 for the service `api`, 6 for the cache `hot`"),
         ("2k", "", "line 2: Missing"),
     ];
     for (from, to, expected) in mistakes {
