@@ -5,10 +5,12 @@ use backlings_course::{
     Course, Exercise, HouseRule, LEGACY_RECORD_FILES, RECORD_FILE, Runner, Topic, go, python,
 };
 use backlings_study::interview::design::Material;
+use backlings_workspace::setup::SourceClone;
 
 use super::words::too_short;
 use crate::check::cache::full_run::FULL_RUN;
 use crate::check::finding::{Finding, Rule};
+use crate::check::is_official;
 
 const MIN_README_WORDS: usize = 300;
 
@@ -36,7 +38,9 @@ pub(crate) fn unlisted_files(course: &Course) -> Vec<Finding> {
             continue;
         };
         for path in paths {
-            if described.contains(&path) || is_listed(course, &path) {
+            let is_generated =
+                is_official(course) && path.starts_with(SourceClone::FINISHED_PROJECTS);
+            if is_generated || described.contains(&path) || is_listed(course, &path) {
                 continue;
             }
 
