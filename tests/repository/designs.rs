@@ -136,7 +136,7 @@ fn passes_at_some_counts(workload: &Workload, sheet: &str) -> bool {
         }
 
         let works_with = |machines: &u32| {
-            let shards = (1..=*machines).filter(|shards| machines % shards == 0);
+            let shards = (1..=*machines).filter(|shards| machines.is_multiple_of(*shards));
             shards
                 .into_iter()
                 .any(|shards| works(index, (shards, machines / shards)))
