@@ -2,50 +2,54 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use backlings_base::encoding::without_bom;
-use backlings_base::text::first_few;
-use backlings_course::{did_you_mean, escape_controls};
+use crate::calculation::{evaluate, substitute};
+use crate::component::Component;
+use crate::spelling::did_you_mean;
+use crate::units::{self, Measure};
+use crate::workload::Workload;
 
-use super::calculation::evaluate;
-use super::component::Component;
-use super::units::Measure;
-use super::workload::Workload;
-
-/// The words that may start a path without being components.
-const CLIENTS: [&str; 5] = ["client", "clients", "user", "users", "browser"];
+/// The words that may start a path without being components, also in the plural.
+const CLIENTS: &str = "client user browser phone driver rider provider buyer seller customer viewer \
+    player fan follower author sender device";
 /// The number of invalid flows to report. Each one is compared with every component for a suggestion.
 const MAX_INVALID_FLOWS: usize = 20;
-/// The number of components that an error lists in full.
+/// The largest number of components that an error lists.
 const MAX_LISTED: usize = 30;
 
 /// A section of the sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Section {
+pub(crate) enum Section {
     Estimates,
     Components,
     Flows,
+    /// Only a workload with a threshold of followers has this section.
+    Settings,
 }
 
 /// A line that couldn't be understood.
-pub(super) struct LineError {
-    pub(super) line: usize,
-    pub(super) section: Option<Section>,
-    pub(super) message: String,
+pub(crate) struct LineError {
+    pub(crate) line: usize,
+    pub(crate) section: Option<Section>,
+    pub(crate) message: String,
 }
 
 /// The learner's answers. Entries that were left blank are absent.
 #[derive(Default)]
-pub(super) struct Sheet {
+pub(crate) struct Sheet {
     /// The estimates by name. One is `None` if it is malformed, which is an error only if the
     /// workload asks for it.
-    pub(super) estimates: BTreeMap<String, Option<f64>>,
-    pub(super) components: Vec<Component>,
+    pub(crate) estimates: BTreeMap<String, Option<f64>>,
+    pub(crate) components: Vec<Component>,
     /// The path of each flow, as indexes into `components`. This includes the flows that the
     /// learner added to those of the workload.
-    pub(super) paths: BTreeMap<String, Vec<usize>>,
-    pub(super) errors: Vec<LineError>,
+    pub(crate) paths: BTreeMap<String, Vec<usize>>,
+    /// The most followers that an account can have for its posts to be pushed.
+    pub(crate) threshold: Option<f64>,
+    /// The line of each entry, even if it is blank.
+    lines: BTreeMap<(Section, String), usize>,
+    pub(crate) errors: Vec<LineError>,
     /// Messages about the text that has no effect.
-    pub(super) notes: Vec<String>,
+    pub(crate) notes: Vec<String>,
 }
 
 struct Entry<'a> {
@@ -57,9 +61,9 @@ struct Entry<'a> {
 
 impl Sheet {
     /// Parses as much as possible and collects the errors in line order.
-    pub(super) fn parse(text: &str, workload: &Workload) -> Self {
+    pub(crate) fn parse(text: &str, workload: &Workload) -> Self {
         let mut sheet = Self::default();
-        let mut entries = sheet.read_entries(text);
+        let mut entries = sheet.read_entries(text, workload);
         // Flows refer to components, wherever those are defined.
         entries.sort_by_key(|entry| entry.section);
         let component_names: Vec<&str> = entries
@@ -80,6 +84,7 @@ impl Sheet {
                 Section::Estimates => sheet.add_estimate(entry, workload),
                 Section::Components => sheet.add_component(entry),
                 Section::Flows => sheet.add_path(entry, &component_names),
+                Section::Settings => sheet.add_setting(entry),
             };
             if let Err(message) = result {
                 sheet.report(entry.line, Some(entry.section), &message);
@@ -96,6 +101,17 @@ impl Sheet {
         }
         sheet.errors.sort_by_key(|error| error.line);
         sheet
+    }
+
+    /// Returns the number of the line that has an entry.
+    pub(crate) fn line(&self, section: Section, name: &str) -> Option<usize> {
+        self.lines.get(&(section, name.into())).copied()
+    }
+
+    /// Returns the number of machines that count toward the budget.
+    pub(crate) fn machines(&self) -> f64 {
+        let each = self.components.iter().map(Component::machines);
+        each.fold(0.0, |all, next| all + next)
     }
 
     /// Returns a note if an entry is an estimate that nothing asks for, or sets an option twice.
@@ -125,12 +141,11 @@ impl Sheet {
                     "`{repeated_option}` is set twice, and only the last value counts."
                 ))
             }
-            Section::Flows => None,
+            Section::Flows | Section::Settings => None,
         }
     }
 
     fn note(&mut self, line: usize, note: &str) {
-        let note = escape_controls(note);
         self.notes.push(format!("Line {line}: {note}"));
     }
 
@@ -138,16 +153,16 @@ impl Sheet {
         self.errors.push(LineError {
             line,
             section,
-            message: escape_controls(message).into_owned(),
+            message: message.into(),
         });
     }
 
     /// Splits the text into its non-blank entries, and reports the lines that are invalid or repeated.
-    fn read_entries<'a>(&mut self, text: &'a str) -> Vec<Entry<'a>> {
+    fn read_entries<'a>(&mut self, text: &'a str, workload: &Workload) -> Vec<Entry<'a>> {
         let mut entries = Vec::new();
         let mut defined_names = BTreeSet::new();
         let mut section = None;
-        for (source, line) in without_bom(text).lines().zip(1..) {
+        for (source, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
             let comment_start = source.find(['#', ';']).unwrap_or(source.len());
             let (content, comment) = source.split_at(comment_start);
             if may_continue_entry(content, comment) {
@@ -164,11 +179,17 @@ impl Sheet {
                 "[estimates]" => section = Some(Section::Estimates),
                 "[components]" => section = Some(Section::Components),
                 "[flows]" => section = Some(Section::Flows),
+                "[settings]" if workload.fan_out.is_some() => section = Some(Section::Settings),
                 _ => match Entry::parse(line, section, content) {
-                    Ok(entry) if entry.value.is_empty() => {}
+                    Ok(entry) if entry.value.is_empty() => {
+                        self.lines
+                            .entry((entry.section, entry.name))
+                            .or_insert(line);
+                    }
                     Ok(entry) => {
                         let is_new = defined_names.insert((entry.section, entry.name.clone()));
                         if is_new {
+                            self.lines.insert((entry.section, entry.name.clone()), line);
                             entries.push(entry);
                         } else {
                             let message = format!("`{}` is defined twice; remove one", entry.name);
@@ -195,7 +216,12 @@ impl Sheet {
             None => return Ok(()),
         };
 
-        match evaluate(entry.value, measure) {
+        let calculation = substitute(entry.value, |name| {
+            let value = (*self.estimates.get(name)?)?;
+            let earlier = estimates.iter().find(|it| it.name == name);
+            Some((value, earlier.map_or(Measure::Qps, |it| it.measure)))
+        });
+        match evaluate(&calculation, measure) {
             Ok(evaluated) => {
                 self.estimates
                     .insert(entry.name.clone(), Some(evaluated.value));
@@ -219,8 +245,25 @@ impl Sheet {
     }
 
     fn add_component(&mut self, entry: &Entry<'_>) -> Result<(), String> {
-        let component = Component::parse(&entry.name, &entry.value.to_lowercase())?;
+        let component = Component::parse(&entry.name, entry.line, &entry.value.to_lowercase())?;
         self.components.push(component);
+        Ok(())
+    }
+
+    fn add_setting(&mut self, entry: &Entry<'_>) -> Result<(), String> {
+        if entry.name != "threshold" {
+            return Err(format!(
+                "unknown setting `{}`; the only one is `threshold`",
+                entry.name
+            ));
+        }
+
+        let value = entry.value.to_lowercase();
+        let value = value.trim_end_matches("followers").replace(' ', "");
+        if value != "none" {
+            let error = "`threshold` must be a number of followers, such as 0 or 50k, or `none`";
+            self.threshold = Some(units::integer(&value).ok_or(error)?);
+        }
         Ok(())
     }
 
@@ -230,7 +273,7 @@ impl Sheet {
         let path = value
             .split([' ', '\t', '>', ',', '→'])
             .filter(|name| !name.is_empty())
-            .skip_while(|name| CLIENTS.contains(name) && !components.contains(name))
+            .skip_while(|name| is_client(name) && !components.contains(name))
             .map(|name| position(name, components))
             .collect::<Result<Vec<_>, _>>()?;
         if path.is_empty() {
@@ -285,19 +328,18 @@ fn may_continue_entry(entry: &str, comment: &str) -> bool {
     }
 }
 
+fn is_client(name: &str) -> bool {
+    let singular = name.strip_suffix('s').unwrap_or(name);
+    CLIENTS.split(' ').any(|client| client == singular)
+}
+
 /// Finds a component by name, or suggests what the learner may have meant.
 fn position(name: &str, known: &[&str]) -> Result<usize, String> {
     let found = known.iter().position(|each| *each == name);
     found.ok_or_else(|| match did_you_mean(name, known.iter().copied()) {
         Some(similar) => format!("unknown component `{name}`; did you mean `{similar}`?"),
         None if known.is_empty() => format!("unknown component `{name}`; none are defined"),
-        None if known.len() > MAX_LISTED => {
-            let names: Vec<String> = known.iter().map(ToString::to_string).collect();
-            format!(
-                "unknown component `{name}`; use one of {}",
-                first_few(&names)
-            )
-        }
+        None if known.len() > MAX_LISTED => format!("unknown component `{name}`"),
         None => format!(
             "unknown component `{name}`; use one of {}",
             known.join(", ")

@@ -1,7 +1,5 @@
 //! Parses and formats the numbers and units of request rates, sizes and bandwidths.
 
-use serde::Deserialize;
-
 const COUNTS: [&str; 4] = ["", "k", "M", "B"];
 const SIZES: [&str; 7] = [" bytes", " KB", " MB", " GB", " TB", " PB", " EB"];
 
@@ -18,6 +16,10 @@ const FILLERS: [&str; 8] = [
 ];
 /// The ways to write "per second", without spaces.
 const PER_SECOND: [&str; 6] = ["/s", "/sec", "/second", "persec", "persecond", "ps"];
+/// The ways to write "per day".
+const PER_DAY: [&str; 3] = ["/day", "per day", "a day"];
+/// The ways to write the unit of a divisor, as in `10M / 4 s`.
+const SECONDS: [&str; 6] = ["s", "sec", "secs", "second", "seconds", "s/day"];
 /// The symbols for powers of 1,024, from 1,024 upward.
 const BINARY_MULTIPLES: [&str; 6] = ["ki", "mi", "gi", "ti", "pi", "ei"];
 /// The words for powers of 1,000, from 1,000 upward.
@@ -31,8 +33,7 @@ const MULTIPLES: [&[&str]; 6] = [
 ];
 
 /// A quantity that the learner estimates.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
     /// Requests per second at peak.
     Qps,
@@ -43,7 +44,7 @@ pub enum Measure {
 }
 
 impl Measure {
-    pub(super) fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Qps => "qps",
             Self::Storage => "storage",
@@ -52,7 +53,7 @@ impl Measure {
     }
 
     /// Describes the values that an estimate can have.
-    pub(super) fn expected(self) -> &'static str {
+    pub(crate) fn expected(self) -> &'static str {
         match self {
             Self::Qps => "a number such as 800, 12k or 1.5M requests/s",
             Self::Storage => "a size with a unit, such as 40 GB or 2.5 PB",
@@ -60,7 +61,7 @@ impl Measure {
         }
     }
 
-    pub(super) fn format(self, value: f64) -> String {
+    pub(crate) fn format(self, value: f64) -> String {
         match self {
             Self::Qps => count(value),
             Self::Storage => size(value),
@@ -71,7 +72,7 @@ impl Measure {
 
 /// What a number counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Dimension {
+pub(crate) enum Dimension {
     Count,
     Bytes,
     /// The number has the suffix "B". It counts as billions, unless it turns out to be a size.
@@ -80,15 +81,15 @@ pub(super) enum Dimension {
 
 /// A number and its unit.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Quantity {
-    pub(super) value: f64,
-    pub(super) dimension: Dimension,
+pub(crate) struct Quantity {
+    pub(crate) value: f64,
+    pub(crate) dimension: Dimension,
     /// Whether it is written as "per second".
-    pub(super) is_rate: bool,
+    pub(crate) is_rate: bool,
 }
 
 impl Quantity {
-    pub(super) fn count(value: f64) -> Self {
+    pub(crate) fn count(value: f64) -> Self {
         Self {
             value,
             dimension: Dimension::Count,
@@ -97,7 +98,7 @@ impl Quantity {
     }
 
     /// Returns the value of a quantity that is known to be a size.
-    pub(super) fn in_bytes(self) -> f64 {
+    pub(crate) fn in_bytes(self) -> f64 {
         match self.dimension {
             Dimension::BytesOrBillions => self.value / 1e9,
             Dimension::Bytes | Dimension::Count => self.value,
@@ -105,12 +106,25 @@ impl Quantity {
     }
 }
 
-pub(super) fn is_filler(word: &str) -> bool {
+pub(crate) fn is_filler(word: &str) -> bool {
     FILLERS.iter().any(|it| it.eq_ignore_ascii_case(word))
 }
 
+pub(crate) fn is_seconds(unit: &str) -> bool {
+    SECONDS
+        .iter()
+        .any(|it| it.eq_ignore_ascii_case(unit.trim()))
+}
+
+/// Returns the rest of a unit that ends with "per day".
+pub(crate) fn strip_per_day(unit: &str) -> Option<String> {
+    let unit = unit.trim_end().replace("/ ", "/");
+    let rest = PER_DAY.iter().find_map(|it| unit.strip_suffix(it))?;
+    Some(rest.into())
+}
+
 /// Returns the value of a unit such as "k requests/s" or "Gbps".
-pub(super) fn unit(text: &str, measure: Measure) -> Option<Quantity> {
+pub(crate) fn unit(text: &str, measure: Measure) -> Option<Quantity> {
     const MAX_LENGTH: usize = 60;
     let words = text.split(|next: char| next.is_whitespace() || next == '~');
     let original_case: String = words.filter(|word| !is_filler(word)).collect();
@@ -166,7 +180,7 @@ fn amount_in(unit: &str, is_bits: bool) -> Option<Quantity> {
 
 /// Splits text such as "1,200 GB" into its number and the rest. A comma or a space is only a
 /// thousands separator, so that "1,5" isn't read as 15.
-pub(super) fn split_number(text: &str) -> Option<(f64, &str)> {
+pub(crate) fn split_number(text: &str) -> Option<(f64, &str)> {
     let leading_digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
     let is_numeric = |next: char| next.is_ascii_digit() || "._".contains(next);
     let is_separator = |next: char| next == ',' || next.is_whitespace();
@@ -193,7 +207,7 @@ pub(super) fn split_number(text: &str) -> Option<(f64, &str)> {
 }
 
 /// Parses a whole number such as "12", "1,900" or "2k".
-pub(super) fn integer(text: &str) -> Option<f64> {
+pub(crate) fn integer(text: &str) -> Option<f64> {
     let (number, unit) = split_number(text.trim_start_matches(['~', '+']))?;
     let value = number * scale(unit)?;
     ((value - value.round()).abs() < 1e-6).then(|| value.round())
@@ -213,7 +227,7 @@ fn requests(unit: &str) -> Option<f64> {
 fn is_request(word: &str) -> bool {
     const NOUNS: &str = "q r t op req request query queries read write call lookup check message \
         msg event update insert link url redirect post page fetch fetches upload download view \
-        commit change segment search searches trip location connection connect record";
+        commit change segment search searches trip like photo location connection connect record";
     let singular = word.strip_suffix('s').unwrap_or(word);
     NOUNS
         .split(' ')
@@ -249,12 +263,12 @@ fn scale(prefix: &str) -> Option<f64> {
 }
 
 /// Formats a number such as "347", "34.7k" or "2.5M".
-pub(super) fn count(value: f64) -> String {
+pub(crate) fn count(value: f64) -> String {
     scaled(value, &COUNTS)
 }
 
 /// Formats a number of bytes, such as "9.13 TB".
-pub(super) fn size(bytes: f64) -> String {
+pub(crate) fn size(bytes: f64) -> String {
     scaled(bytes, &SIZES)
 }
 
@@ -275,10 +289,33 @@ fn scaled(mut value: f64, suffixes: &[&str]) -> String {
 }
 
 /// Formats an exact input of a calculation, such as "1825" or "300M".
-pub(super) fn factor(value: f64) -> String {
+pub(crate) fn factor(value: f64) -> String {
     if value < 1e6 {
         value.to_string()
     } else {
         count(value)
     }
+}
+
+/// Formats an availability, such as "99.99%".
+pub(crate) fn percent(fraction: f64) -> String {
+    format!("{}%", (fraction * 1e7).round() / 1e5)
+}
+
+/// Formats a whole number in full, such as "1,404", so that it can't look the same as a nearby limit.
+pub(crate) fn exact(value: f64) -> String {
+    let digits = format!("{value:.0}");
+    let mut text = String::new();
+    for (index, digit) in digits.char_indices() {
+        if index > 0 && (digits.len() - index) % 3 == 0 {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}
+
+/// Compares a value with its limit, tolerating rounding errors when it is exactly at the limit.
+pub(crate) fn at_most(value: f64, limit: f64) -> bool {
+    value <= limit * (1.0 + 1e-12)
 }
