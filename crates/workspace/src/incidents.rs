@@ -11,7 +11,6 @@ use backlings_course::causes::SEED;
 use backlings_course::{Course, Exercise, File};
 use backlings_judge::Sources;
 use backlings_ops::evidence::{Evidence, PAGE};
-use backlings_progress::Progress;
 
 use crate::{Context, Workspace, files, setup};
 
@@ -77,12 +76,6 @@ pub fn variant(workspace: &Workspace, exercise: &Exercise) -> anyhow::Result<Exe
             paths::shown(format!("{}/{SEED}", exercise.dir()))
         )
     })
-}
-
-/// Returns whether a review has drawn a cause that the learner hasn't found yet. The exercise still
-/// counts as done, but its solution would be a spoiler.
-pub fn has_new_cause(exercise: &Exercise, progress: &Progress) -> bool {
-    !exercise.causes().is_empty() && progress.in_review(&exercise.name)
 }
 
 /// Returns the learner's files without installing the exercise. Those that it would gain come

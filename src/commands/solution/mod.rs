@@ -8,11 +8,10 @@ pub use options::Options;
 
 use backlings_base::exit::bail_usage;
 use backlings_course::{Afterword, Exercise, Language, escape_controls};
-use backlings_progress::{Entry, Event};
 use backlings_study::interview::Help;
 use backlings_ui::{Style, Tone, diff, markdown, output};
+use backlings_workspace::reading::SolutionAccess;
 use backlings_workspace::{Context, answers, incidents, reading, setup};
-use jiff::Timestamp;
 
 use super::shared::options::Global;
 use super::shared::{interview_help, open, project};
@@ -26,11 +25,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     };
     let exercise =
         answers::working_version(&context, context.exercise(options.exercise.as_deref())?);
-    let has_passed = context
-        .store
-        .progress()
-        .has_passed_own_tests(&exercise.name);
-    let language = check_options(&context, &exercise, has_passed, options)?;
+    let access = SolutionAccess::of(context.store.progress(), &exercise);
+    let language = check_options(&context, &exercise, access, options)?;
     let mut selected_part = None;
     if let Some(requested) = options.part {
         selected_part = Some(part::find(&context, &exercise, language, requested)?);
@@ -40,11 +36,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     if uses_learners_code || exercise.is_incident() {
         setup::install_version(&context.workspace, &context.course, &exercise)?;
     }
-
-    // A pass doesn't unlock the solution of a review that has a different cause.
     let exercise = incidents::variant(&context.workspace, &exercise)?;
-    let is_done = has_passed && !incidents::has_new_cause(&exercise, context.store.progress());
-    require_unlocked(&exercise, is_done || options.spoil)?;
 
     if !interview_help::allow(&context, &exercise, Help::Solution)? {
         return Ok(());
@@ -52,15 +44,18 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     if let Some(selected_part) = selected_part {
         return part::print_or_take(&mut context, &exercise, selected_part, options);
     }
-    if !is_done {
-        let entry = Entry::event(Timestamp::now(), &exercise.name, Event::Solution);
-        context.store.record(&entry)?;
-    }
+    reading::record_solution_use(&exercise, None, &mut context.store)?;
 
     if options.answer {
-        return print_answer(&context, &exercise);
+        print_answer(&context, &exercise)?;
+    } else {
+        let is_done = access != SolutionAccess::Locked;
+        print_or_take(&mut context, &exercise, language, is_done, options)?;
     }
-    print_or_take(&mut context, &exercise, language, is_done, options)
+    if access == SolutionAccess::InReview {
+        output::note("this counts as help in your review, so the next review comes sooner");
+    }
+    Ok(())
 }
 
 /// Rejects options that can't be applied, before anything is installed. For a project, returns the
@@ -68,14 +63,20 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 fn check_options(
     context: &Context,
     exercise: &Exercise,
-    has_passed: bool,
+    access: SolutionAccess,
     options: &Options,
 ) -> anyhow::Result<Option<Language>> {
     if options.take || options.language.is_some() {
         let option = if options.take { "--take" } else { "--language" };
         project::required_for(&context.course, exercise, option)?;
     }
-    require_unlocked(exercise, has_passed || options.spoil)?;
+    if access == SolutionAccess::Locked && !options.spoil {
+        bail_usage!(
+            "you haven't completed {} yet; run `backlings hint {0}` for a hint, or use \
+             `--spoil` to see the solution anyway",
+            exercise.name
+        );
+    }
 
     let mut language = None;
     if exercise.edits_project() {
@@ -162,15 +163,4 @@ fn text(context: &Context, exercise: &Exercise, diff: bool) -> anyhow::Result<St
         text.push_str(&escape_controls(&String::from_utf8_lossy(&file.bytes)));
     }
     Ok(text)
-}
-
-fn require_unlocked(exercise: &Exercise, is_unlocked: bool) -> anyhow::Result<()> {
-    if !is_unlocked {
-        bail_usage!(
-            "you haven't completed {} yet; run `backlings hint {0}` for a hint, or use \
-             `--spoil` to see the solution anyway",
-            exercise.name
-        );
-    }
-    Ok(())
 }

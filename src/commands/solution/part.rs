@@ -7,7 +7,7 @@ use backlings_progress::PartNumber;
 use backlings_study::passed_parts;
 use backlings_ui::{Style, Tone, diff, output};
 use backlings_workspace::projects::ProjectCode;
-use backlings_workspace::reading::{PartSolution, part_solution};
+use backlings_workspace::reading::{PartSolution, part_solution, record_solution_use};
 use backlings_workspace::{Context, answers, rewind};
 
 use super::options::Options;
@@ -65,10 +65,7 @@ pub(super) fn print_or_take(
 ) -> anyhow::Result<()> {
     let style = Style::stdout();
     let PartNumber { number, of } = part;
-    let has_passed = number <= passed_parts(&context.store, exercise);
-    if !has_passed {
-        context.store.record_part_solution(&exercise.name, part)?;
-    }
+    record_solution_use(exercise, Some(part), &mut context.store)?;
 
     match solution {
         PartSolution::Code(files) => {

@@ -111,3 +111,40 @@ fn giving_up_a_review_leads_back_too() {
     project.succeed(&["restore", "one"]);
     assert_eq!(current(&project), "place");
 }
+
+#[test]
+fn the_solution_counts_during_a_review_but_not_before_it() {
+    for (is_in_review, expected) in [(false, "easy"), (true, "again")] {
+        let project = project();
+        project.mark_done("first");
+        if !is_in_review {
+            project.succeed(&["solution", "first"]);
+        }
+
+        project.succeed(&["review", "first"]);
+        if is_in_review {
+            project.succeed(&["solution", "first"]);
+        }
+        project.pass_review("first");
+        assert_eq!(rating(&project), expected);
+    }
+}
+
+#[test]
+fn the_key_for_the_solution_asks_during_a_review_and_then_counts() {
+    let project = project();
+    project.mark_done("first");
+    project.succeed(&["review", "first"]);
+
+    let mut terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    terminal.wait_for_text("You have passed this before");
+    terminal.send("s");
+    terminal.wait_for_text("Show the solution to first?");
+    terminal.send("y");
+    terminal.wait_for_text("Solution to first");
+    terminal.send("qq");
+    terminal.wait_for_exit();
+
+    project.pass_review("first");
+    assert_eq!(rating(&project), "again");
+}

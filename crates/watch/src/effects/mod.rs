@@ -33,7 +33,7 @@ use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::files::Saved;
 use backlings_workspace::judging::{self, Occasion};
 use backlings_workspace::projects::TicketRepository;
-use backlings_workspace::reading::record_tip;
+use backlings_workspace::reading::{record_solution_use, record_tip};
 use backlings_workspace::{WorkingCopy, Workspace, answers, feedback, git, rewind, setup};
 use jiff::Timestamp;
 
@@ -155,7 +155,10 @@ impl EffectRunner {
             Effect::RecordHintUse(item) => {
                 self.update_problem(item, |problem| problem.help.extend([Help::Hint]))?;
             }
-            Effect::RecordSolutionUse(item) => self.log(item, Logged::Solution)?,
+            Effect::RecordSolutionUse(item) => {
+                let (copy, store) = self.editing(item);
+                record_solution_use(copy.exercise, None, store)?;
+            }
             Effect::RecordComplexity(item, answers) => {
                 self.update_problem(item, |problem| problem.complexity = Some(*answers))?;
             }

@@ -6,7 +6,7 @@ use backlings_study::note::Audience;
 use backlings_ui::diff::part_caption;
 use backlings_ui::note;
 use backlings_workspace::projects::ProjectCode;
-use backlings_workspace::reading::{PartSolution, part_solution};
+use backlings_workspace::reading::{PartSolution, part_solution, record_solution_use};
 
 use super::EffectRunner;
 use crate::session::{Event, Source};
@@ -41,7 +41,7 @@ impl EffectRunner {
             }
         };
 
-        self.store.record_part_solution(&exercise.name, part)?;
+        record_solution_use(exercise, Some(part), &mut self.store)?;
         let title = format!("Solution to part {number} of {}", exercise.name);
         Ok(Event::Show(source, title))
     }

@@ -9,7 +9,9 @@ use backlings_ui::diff::stage_caption;
 use backlings_ui::note;
 use backlings_workspace::incidents;
 use backlings_workspace::projects::{self, FilesToEdit, ProjectCode};
-use backlings_workspace::reading::{chapter, diff_for_reading, problem, record_reading};
+use backlings_workspace::reading::{
+    SolutionAccess, chapter, diff_for_reading, problem, record_reading,
+};
 
 use super::EffectRunner;
 use super::mode::Mode;
@@ -76,6 +78,7 @@ impl EffectRunner {
             builds_on_reading,
             stack: projects::stack_of(&self.workspace, exercise),
             in_review: progress.in_review(&exercise.name),
+            solution_access: SolutionAccess::of(progress, exercise),
             code_offers: self.code_offers(item),
             ..self.statement(statement)
         }))
@@ -154,10 +157,6 @@ impl EffectRunner {
                 notes.push(note::render(&framework_note, Audience::Watch));
             }
             return Ok(Event::Show(Source::Reference { notes, diff }, title));
-        }
-        if incidents::has_new_cause(exercise, self.progress()) {
-            let why = "This review has a different cause, so its solution unlocks when you pass.";
-            return Ok(Event::Notice(Notice::info(why)));
         }
 
         let variant = incidents::variant(&self.workspace, exercise)?;

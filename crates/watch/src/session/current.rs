@@ -5,6 +5,7 @@ use std::sync::Arc;
 use backlings_course::Parts;
 use backlings_course::project::Stack;
 use backlings_progress::PartNumber;
+use backlings_workspace::reading::SolutionAccess;
 
 use super::{Chapter, CodeOffers, Judged};
 
@@ -61,6 +62,7 @@ pub struct Details {
     pub builds_on_reading: bool,
     /// Whether the exercise is under review.
     pub in_review: bool,
+    pub solution_access: SolutionAccess,
     /// The course's code that the learner can get for it.
     pub code_offers: CodeOffers,
     /// The file to begin a stage in, if that is known.

@@ -370,7 +370,7 @@ pub enum Effect {
     RecordTip(super::Tip),
     /// Record in the mock interview that this item's hints were used.
     RecordHintUse(usize),
-    /// Record that this item's solution was shown before a pass.
+    /// Record that this item's solution was shown, if that counts as help.
     RecordSolutionUse(usize),
     /// Record in the mock interview the answers about this item's complexity.
     RecordComplexity(usize, Box<ComplexityAnswers>),

@@ -3,6 +3,7 @@
 use backlings_course::hints;
 use backlings_diagnosis::hint_for_error;
 use backlings_workspace::feedback;
+use backlings_workspace::reading::SolutionAccess;
 
 use super::{Effect, Notice, Overlay, Question, Session, Source};
 use crate::keybindings::Action;
@@ -121,6 +122,7 @@ impl Session {
 
     pub(crate) fn offers_solution(&self) -> bool {
         let next = feedback::next_hint(&self.offered_hints(), &self.current.hints, &[]);
-        next.is_none() && !self.is_disabled(Action::Solution) && !self.is_done(self.item())
+        let counts_as_help = self.current.details.solution_access != SolutionAccess::Free;
+        next.is_none() && !self.is_disabled(Action::Solution) && counts_as_help
     }
 }

@@ -129,7 +129,7 @@ pub enum Question {
     Leave,
     /// Show a hint during a mock interview.
     UnlockHints,
-    /// Show the solution to a pending exercise.
+    /// Show a solution that counts as help.
     ShowSolution,
     /// Reset an exercise for review.
     Review(Review),

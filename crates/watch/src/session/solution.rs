@@ -1,17 +1,19 @@
 //! Offers the solution to a learner who has run out of hints: that of their part, if it has its own.
 
 use backlings_progress::PartNumber;
+use backlings_workspace::reading::SolutionAccess;
 
 use super::{Effect, Notice, Overlay, Question, Session};
 
 impl Session {
-    /// Shows the solution to a completed exercise, or offers it once the hints have run out.
+    /// Shows the solution to a completed exercise, or offers it in a review or once the hints have run out.
     pub(super) fn solution(&mut self) -> Vec<Effect> {
         let item = self.shown_item();
-        if self.sequence.has_passed_own_tests(&self.items[item].name) {
+        let access = self.current.details.solution_access;
+        if self.passed.is_some() || access == SolutionAccess::Free {
             return vec![Effect::LoadSolution(item)];
         }
-        if item == self.current.item && self.offers_solution() {
+        if access == SolutionAccess::InReview || self.offers_solution() {
             let part = self.part_with_solution();
             if part.is_some() && part == self.current.revealed_part {
                 return self.reveal_solution();
@@ -45,7 +47,7 @@ impl Session {
         })
     }
 
-    /// Returns the question to ask before showing the solution to a pending exercise.
+    /// Returns the question to ask before showing a solution that counts as help.
     pub(crate) fn solution_question(&self) -> String {
         let name = &self.item().name;
         let question = match (self.part_with_solution(), self.current_part()) {
@@ -58,6 +60,12 @@ impl Session {
             ),
             (None, None) => format!("Show the solution to {name}?"),
         };
+
+        if self.current.details.in_review {
+            return format!(
+                "{question} That counts as help, so the next review comes sooner. (y/n)"
+            );
+        }
 
         let take = self.take_advice();
         format!("{question} Your progress will show that you used it.{take} (y/n)")

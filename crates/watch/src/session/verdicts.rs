@@ -6,6 +6,7 @@ use backlings_base::text::count;
 use backlings_course::{Afterword, ContentHash};
 use backlings_judge::{JudgeStep, TestPlan, VerdictKind};
 use backlings_workspace::judging::Occasion;
+use backlings_workspace::reading::SolutionAccess;
 
 use super::{
     AgendaPanel, Checked, Current, Effect, Judged, Notice, Overlay, Pass, Session, Source, Work,
@@ -225,6 +226,7 @@ impl Session {
         };
 
         self.current.details.in_review = false;
+        self.current.details.solution_access = SolutionAccess::Free;
         self.current.passed_part = None;
         if self.interview.is_some() {
             // The debrief replaces the pass screen, whose explanation would reveal the complexity.

@@ -3,6 +3,7 @@
 
 mod editor_copy;
 mod part_solution;
+mod solution_access;
 mod solutions;
 mod spoilers;
 mod texts;
@@ -10,6 +11,7 @@ mod tips;
 
 pub use editor_copy::write_reading_copy;
 pub use part_solution::{PartSolution, diff_for_reading, part_solution, parts_with_solution};
+pub use solution_access::{SolutionAccess, record_solution_use};
 pub use spoilers::{Spoilers, spoilers};
 pub use texts::{afterword, chapter, problem, record_reading};
 pub use tips::{record_tip, seen_tips};

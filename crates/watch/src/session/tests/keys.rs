@@ -1,5 +1,7 @@
 //! Tests for key handling on each screen.
 
+use backlings_workspace::reading::SolutionAccess;
+
 use super::*;
 
 #[test]
@@ -25,7 +27,7 @@ fn hints_are_revealed_one_at_a_time() {
         "switching exercises clears the hints"
     );
     play.session.items[1].hints.clear();
-    play.session.sequence.done.insert("b".into());
+    play.session.current.details.solution_access = SolutionAccess::Free;
     play.keys("h");
     assert_eq!(play.notice(), "There are no hints for this exercise.");
 }
@@ -76,6 +78,18 @@ fn the_solution_requires_a_pass() {
     assert!(play.keys("s").is_empty());
     assert!(play.notice().starts_with("The solution to b unlocks"));
     play.keys("p");
+    play.session.current.details.solution_access = SolutionAccess::Free;
+    assert_eq!(play.keys("s"), ["LoadSolution(0)"]);
+}
+
+#[test]
+fn the_solution_counts_in_a_review_until_that_passes() {
+    let mut play = TestSession::new(&[true]);
+    play.session.current.details.solution_access = SolutionAccess::InReview;
+    assert!(play.keys("s").is_empty());
+    assert_eq!(play.keys("y"), ["RecordSolutionUse(0)", "LoadSolution(0)"]);
+
+    play.judged(VerdictKind::Passed);
     assert_eq!(play.keys("s"), ["LoadSolution(0)"]);
 }
 
