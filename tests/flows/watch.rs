@@ -88,7 +88,7 @@ fn reset_asks_for_confirmation_and_can_be_undone() {
         answer("one", 9)
     );
     watch.send("xy");
-    watch.wait_for_text("The replaced code is saved in");
+    watch.wait_for_text("Reset one. Press u to undo.");
     watch.wait_for_text("Not started");
     assert_eq!(
         fs::read_to_string(workspace.file("one")).unwrap(),

@@ -9,7 +9,8 @@ use backlings_workspace::projects::{MAP, ProjectCode};
 use backlings_workspace::reading::parts_with_solution;
 
 use super::EffectRunner;
-use crate::session::{CodeOffers, Event, Notice, Question, Reload, Source};
+use super::undo::paragraph;
+use crate::session::{CodeOffers, Event, Notice, Outcome, Question, Reload, Source};
 
 impl EffectRunner {
     pub(super) fn code_offers(&self, item: usize) -> CodeOffers {
@@ -54,15 +55,14 @@ impl EffectRunner {
 
         let dir = paths::shown(stage.code_dir());
         let name = &stage.name;
-        let backup_note = if offer.replaces_work {
-            self.undo_note(&backup)
-        } else {
-            String::new()
-        };
-        let text = format!("{dir} now has the starting code for {name}.{backup_note}");
-        let notice = Notice::good(text);
+        let mut sentences = vec![format!("{dir} now has the starting code for {name}.")];
+        if offer.replaces_work {
+            sentences.extend(backup.moved_notes(&self.workspace));
+            sentences.push("Press u to undo.".into());
+        }
+        let notice = Notice::good(paragraph(&sentences));
 
-        let mut events = vec![Event::Replaced(notice.clone())];
+        let mut events = vec![Event::Replaced, Event::Notice(notice.clone())];
         if let Ok(Some(text)) = course.nearest_map(stage, offer.language) {
             let map = Event::Show(Source::Map(text), format!("{dir}/{MAP}"));
             // Closing the map would dismiss the notice.
@@ -87,8 +87,8 @@ impl EffectRunner {
         match project.apply_patch(&mut self.store) {
             Ok(Some(_)) => {
                 let dir = paths::shown(stage.code_dir());
-                let text = format!("Applied the patch to {dir}. Press u to undo that.");
-                self.after_replacement(vec![Event::Replaced(Notice::good(text))])
+                let outcome = Outcome::undoable(format!("Applied the patch to {dir}."));
+                self.after_replacement(vec![Event::Replaced, Event::Outcome(outcome)])
             }
             // The learner has edited the code since the offer was shown.
             Ok(None) => {

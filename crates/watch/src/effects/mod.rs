@@ -30,7 +30,6 @@ use backlings_study::interview::Help;
 use backlings_study::note::Audience;
 use backlings_study::{LearnerSpeed, activity, arrival_note, passed_parts};
 use backlings_ui::terminal::{Terminal, with_default_stop};
-use backlings_workspace::files::Saved;
 use backlings_workspace::judging::{self, Occasion};
 use backlings_workspace::projects::TicketRepository;
 use backlings_workspace::reading::{record_solution_use, record_tip};
@@ -186,6 +185,7 @@ impl EffectRunner {
                 record_tip(&self.workspace, tip.name()).log_error("recording a tip");
             }
             Effect::CopyEdit(item) => return self.copy_edit(item),
+            Effect::PreviewReset(name) => events.extend(self.preview_reset(&name)),
             Effect::Reset(item, size) => return self.reset(item, size),
             Effect::ResetOther(name) => return self.reset_other(&name),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
@@ -260,9 +260,10 @@ impl EffectRunner {
         let (copy, store) = self.editing(item);
         let saved = feedback::copy_clone_edit(copy, store)?;
 
-        let backup = self.backup_note(&saved);
-        let text = format!("Copied. From now on, edit the workspace's file.{backup}");
-        Ok(self.after_replacement(vec![Event::Replaced(Notice::good(text))]))
+        let mut sentences = vec!["Copied. From now on, edit the workspace's file.".to_string()];
+        sentences.extend(saved.describe(&self.workspace));
+        let notice = Notice::good(undo::paragraph(&sentences));
+        Ok(self.after_replacement(vec![Event::Replaced, Event::Notice(notice)]))
     }
 
     fn log(&mut self, item: usize, event: Logged) -> Result<()> {
@@ -304,10 +305,11 @@ impl EffectRunner {
         };
         let copy = WorkingCopy::new(&self.workspace, course, exercise);
         let saved = rewind::review(copy, &mut self.store)?;
-        let text = format!("Reset {name} for review.{}", self.undo_note(&saved));
         self.files.ignore_writes_so_far();
-        let notice = Event::Notice(Notice::good(text));
-        Ok(vec![Event::ReviewStarted(name.into()), notice])
+
+        let mut events = vec![Event::ReviewStarted(name.into())];
+        events.extend(self.reset_report(name, format!("Reset {name} for review."), &saved));
+        Ok(events)
     }
 
     /// Picks up progress changes made by other processes.
@@ -525,22 +527,6 @@ impl EffectRunner {
             events.push(Event::Notice(Notice::warn(recorded.warnings.join("; "))));
         }
         events
-    }
-
-    /// Says where replaced code was saved.
-    pub(super) fn backup_note(&self, saved: &Saved) -> String {
-        let moved: String = saved
-            .moved_notes(&self.workspace)
-            .into_iter()
-            .map(|note| format!(" {}.", note.trim_end_matches('.')))
-            .collect();
-        let Some(path) = &saved.path else {
-            return moved;
-        };
-        format!(
-            " The replaced code is saved in {}.{moved}",
-            self.workspace.display_path(path)
-        )
     }
 
     fn notices(&mut self) -> impl Iterator<Item = Event> + use<> {

@@ -13,6 +13,7 @@ use backlings_study::agenda::Agenda;
 use backlings_study::interview::ComplexityAnswers;
 use backlings_ui::Size;
 use backlings_workspace::judging::Occasion;
+use backlings_workspace::rewind::ResetPreview;
 
 use super::{CheckEvent, Notice};
 use crate::keybindings::Key;
@@ -240,8 +241,12 @@ pub enum Event {
     MainRan(usize, Arc<MainRun>),
     /// The stored progress changed. Contains the same steps with the latest passes.
     Sequence(Box<Sequence>),
+    /// The reset that the learner has asked for would do this.
+    ResetPreviewed(ResetPreview),
     /// A reset or an undo replaced the current exercise's files.
-    Replaced(Notice),
+    Replaced,
+    /// A reset or an undo has finished.
+    Outcome(super::Outcome),
     /// A notice to show once no other notice is on screen.
     DeferredNotice(Notice),
     /// The watcher fell back to polling, with an explanation.
@@ -380,6 +385,8 @@ pub enum Effect {
     RunMain(usize, Arc<Judged>),
     /// Copy the clone's edit of this item into the workspace.
     CopyEdit(usize),
+    /// Work out what a reset of the named exercise would remove.
+    PreviewReset(String),
     /// Reset this item.
     Reset(usize, super::ResetSize),
     /// Reset the named exercise, which isn't the current one.

@@ -32,6 +32,7 @@ impl Session {
         if !keeps_notice {
             self.notice = None;
         }
+        self.outcome = None;
 
         // An overlay's handler puts it back if it stays open.
         let overlay = self.overlay.take();
@@ -74,18 +75,18 @@ impl Session {
     }
 
     fn list_key(&mut self, mut list: List, key: Key) -> Vec<Effect> {
-        if let Some(index) = list.to_reset.take() {
+        if let Some((index, _)) = list.to_reset.take() {
             self.overlay = Some(Overlay::List(list));
             return self.answer_list_reset(index, key);
         }
 
         match list.key(key, &self.searchable(), self.page()) {
             Picked::Reset(index) => {
+                self.overlay = Some(Overlay::List(list));
                 let was_rejected = self.intercept_in_interview(Action::Reset);
                 if !was_rejected {
-                    list.to_reset = Some(index);
+                    return vec![Effect::PreviewReset(self.listed(index).name.clone())];
                 }
-                self.overlay = Some(Overlay::List(list));
             }
             Picked::Undo => return self.act(Action::Undo),
             Picked::Nothing => self.overlay = Some(Overlay::List(list)),
@@ -123,7 +124,7 @@ impl Session {
     fn answer(&mut self, question: &Question, key: Key) -> Vec<Effect> {
         let is_yes = matches!(key, Key::Char('y' | 'Y'));
         match question {
-            Question::Reset => self.answer_reset(key),
+            Question::Reset(preview) => self.answer_reset(preview, key),
             Question::Leave if matches!(key, Key::Char('q' | 'Q')) => vec![Effect::Quit(End::Quit)],
             _ if !is_yes => {
                 self.decline(question);
@@ -152,7 +153,7 @@ impl Session {
             | Question::SkipAhead(_)
             | Question::CopyEdit(_) => "Nothing was replaced.",
             Question::Review(_) => "Review canceled.",
-            Question::Reset
+            Question::Reset(_)
             | Question::Mock(_)
             | Question::Leave
             | Question::UnlockHints
@@ -192,7 +193,7 @@ impl Session {
             Action::Solution => effects.extend(self.solution()),
             Action::RealCheck => effects.push(Effect::RealCheck(self.shown_item())),
             Action::Inspect => effects.extend(self.inspect()),
-            Action::Reset => self.overlay = Some(Overlay::Confirm(Question::Reset)),
+            Action::Reset => effects.push(Effect::PreviewReset(self.item().name.clone())),
             Action::Join => effects.push(self.take_offered_code()),
             Action::Agenda => effects.push(Effect::LoadAgenda(Purpose::Show)),
             Action::Review => effects.push(Effect::LoadAgenda(Purpose::Review)),

@@ -2,6 +2,7 @@
 
 use backlings_study::Sequence;
 use backlings_study::unfinished::Unfinished;
+use backlings_workspace::rewind::ResetPreview;
 
 use super::{Effect, Item, Overlay, Purpose, Session};
 use crate::keybindings::Key;
@@ -76,8 +77,8 @@ pub struct List {
     /// The matching items, in roadmap order. Indices past the session's items refer to the rest of
     /// the course.
     pub visible: Vec<usize>,
-    /// The item that the learner is being asked whether to reset.
-    pub to_reset: Option<usize>,
+    /// The item that the learner is being asked whether to reset, and what that would do.
+    pub to_reset: Option<(usize, ResetPreview)>,
 }
 
 /// The result of a key press in the list.
@@ -172,7 +173,7 @@ impl List {
         self.refresh(items, kept);
     }
 
-    fn chosen(&self) -> Option<usize> {
+    pub(super) fn chosen(&self) -> Option<usize> {
         self.visible.get(self.selected).copied()
     }
 

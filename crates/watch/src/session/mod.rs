@@ -39,6 +39,7 @@ use backlings_judge::{Failure, JudgeStep, Verdict, VerdictKind};
 use backlings_study::Sequence;
 use backlings_study::agenda::{Agenda, MockChoice, Review};
 use backlings_ui::{Size, Style};
+use backlings_workspace::rewind::ResetPreview;
 
 pub use agenda::{AgendaPanel, Practice, Purpose};
 use current::Current;
@@ -48,7 +49,7 @@ pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use layout::Layout;
 pub use list::{List, Picked, Show};
-pub use notice::Notice;
+pub use notice::{Notice, Outcome};
 pub(crate) use pager::unstyled;
 pub use pager::{Document, Pager, Search, Source};
 pub use reset::ResetSize;
@@ -116,7 +117,7 @@ pub(super) enum Overlay {
 #[derive(Clone, Debug)]
 pub enum Question {
     /// Reset the current exercise.
-    Reset,
+    Reset(ResetPreview),
     /// Switch from the learner's project to a stage's starting code.
     Join,
     /// Copy the edit that the note describes from the clone.
@@ -175,6 +176,7 @@ pub struct Session {
     show_output: bool,
     pub(super) overlay: Option<Overlay>,
     pub(super) notice: Option<Notice>,
+    pub(super) outcome: Option<Outcome>,
     /// A notice to show once no other notice is on screen.
     deferred_notice: Option<Notice>,
     /// The tips that the learner hasn't seen.
@@ -254,6 +256,7 @@ impl Session {
             show_output: false,
             overlay: None,
             notice: None,
+            outcome: None,
             deferred_notice: None,
             tips: start.tips,
             watching: None,
@@ -277,6 +280,7 @@ impl Session {
         self.forget_parts_taken_back();
         effects.extend(self.advance_interview());
         if self.notice.is_none()
+            && self.outcome.is_none()
             && self.overlay.is_none()
             && let Some(deferred) = &self.deferred_notice
             && self.layout.notice_fits(self, deferred)
@@ -291,6 +295,7 @@ impl Session {
         match event {
             Event::Saved => {
                 self.summary = None;
+                self.outcome = None;
                 return self.saved();
             }
             Event::SavedElsewhere(item) => return self.saved_elsewhere(item),
@@ -331,7 +336,9 @@ impl Session {
             Event::ReturnTo(place) => self.sequence.return_to = place,
             Event::MainRan(item, run) => self.main_ran(item, run),
             Event::Sequence(sequence) => self.sequence = *sequence,
-            Event::Replaced(notice) => return self.replaced(notice),
+            Event::ResetPreviewed(preview) => self.ask_to_reset(preview),
+            Event::Replaced => return self.replaced(),
+            Event::Outcome(outcome) => self.outcome = Some(outcome),
             Event::Watching(how) => {
                 self.notice = how.as_ref().map(Notice::warn);
                 self.watching = how;
@@ -358,13 +365,12 @@ impl Session {
     }
 
     /// Judges the code that backlings has put in place of the learner's.
-    fn replaced(&mut self, notice: Notice) -> Vec<Effect> {
+    fn replaced(&mut self) -> Vec<Effect> {
         self.current.focus = None;
         self.current.has_new_save = false;
         self.current.hint_dismissed = true;
 
         self.show_verdict();
-        self.notice = Some(notice);
         self.judge()
     }
 

@@ -53,3 +53,23 @@ impl Notice {
         self
     }
 }
+
+/// The result of a reset or an undo. It has one row of its own until the next key press or save, so
+/// neither a notice nor a move to another exercise replaces it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The sentence that says what happened.
+    pub result: String,
+    /// The sentence that says how to reverse it.
+    pub way_back: &'static str,
+}
+
+impl Outcome {
+    /// Creates the outcome of an operation that `u` reverses.
+    pub fn undoable(result: String) -> Self {
+        Self {
+            result,
+            way_back: "Press u to undo.",
+        }
+    }
+}

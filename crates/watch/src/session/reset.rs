@@ -1,8 +1,9 @@
 //! Asks how much of the current exercise to reset, or whether to reset one in the list.
 
-use backlings_base::text::count;
+use backlings_base::text::{and_list, count, first_few};
+use backlings_workspace::rewind::ResetPreview;
 
-use super::{Effect, Notice, Session};
+use super::{Effect, Notice, Overlay, Question, Session};
 use crate::keybindings::Key;
 
 const WAY_BACK: &str = "Your code will be saved, and u undoes the reset.";
@@ -16,28 +17,40 @@ pub enum ResetSize {
 }
 
 impl Session {
-    /// Returns the question, which names the passes that a reset removes.
-    pub(crate) fn reset_question(&self) -> String {
-        let name = &self.item().name;
-
-        if let Some(passed) = self.parts_to_keep() {
-            let lost = count(passed, "passed part");
-            return format!(
-                "Reset {name}? Press p to go back to the start of part {}, or y to start over, which \
-                 removes your {lost}. {WAY_BACK} (p/y/n)",
-                passed + 1
-            );
+    /// Opens the question about the list's selection, or else about the current exercise.
+    pub(super) fn ask_to_reset(&mut self, preview: ResetPreview) {
+        match &mut self.overlay {
+            Some(Overlay::List(list)) => list.to_reset = list.chosen().map(|it| (it, preview)),
+            _ => self.overlay = Some(Overlay::Confirm(Question::Reset(preview))),
         }
-        if self.is_done(self.item()) && !self.current.details.in_review {
-            return format!("Reset {name}? That removes your pass. {WAY_BACK} (y/n)");
-        }
-        format!("Reset {name}? {WAY_BACK} (y/n)")
     }
 
-    pub(super) fn answer_reset(&mut self, key: Key) -> Vec<Effect> {
+    /// Returns the question, which names the passes and the work that a reset removes.
+    pub(crate) fn reset_question(&self, preview: &ResetPreview) -> String {
+        let name = &self.item().name;
+        let has_pass = self.is_done(self.item()) && !self.current.details.in_review;
+        let loss = loss(has_pass, self.passed_parts().count, &preview.other_stages);
+
+        let Some(part) = &preview.part else {
+            return whole_reset_question(name, loss);
+        };
+        let which_removes = |loss: Option<String>| match loss {
+            Some(loss) => format!(", which removes {loss}"),
+            None => String::new(),
+        };
+        format!(
+            "Reset {name}? Press p to go back to the start of part {}{}, or y to start over{}. \
+             {WAY_BACK} (p/y/n)",
+            part.number,
+            which_removes(work_on(&part.other_stages)),
+            which_removes(loss)
+        )
+    }
+
+    pub(super) fn answer_reset(&mut self, preview: &ResetPreview, key: Key) -> Vec<Effect> {
         let size = match key {
             Key::Char('y' | 'Y') => ResetSize::Exercise,
-            Key::Char('p' | 'P') if self.parts_to_keep().is_some() => ResetSize::Part,
+            Key::Char('p' | 'P') if preview.part.is_some() => ResetSize::Part,
             _ => {
                 self.notice = Some(Notice::info("Nothing was reset."));
                 return Vec::new();
@@ -47,7 +60,7 @@ impl Session {
     }
 
     /// Returns the question for a row of the list.
-    pub(crate) fn list_reset_question(&self, index: usize) -> String {
+    pub(crate) fn list_reset_question(&self, index: usize, preview: &ResetPreview) -> String {
         let item = self.listed(index);
         let passed_parts = self
             .searchable()
@@ -59,17 +72,14 @@ impl Session {
             .flat_map(|it| &it.reviews_begun)
             .any(|it| it.name == item.name);
 
-        let loss = if self.is_done(item) && !is_in_review {
-            " That removes your pass.".into()
-        } else if passed_parts > 0 {
-            format!(" That removes your {}.", count(passed_parts, "passed part"))
-        } else {
-            String::new()
-        };
-        format!("Reset {}?{loss} {WAY_BACK} (y/n)", item.name)
+        let has_pass = self.is_done(item) && !is_in_review;
+        whole_reset_question(
+            &item.name,
+            loss(has_pass, passed_parts, &preview.other_stages),
+        )
     }
 
-    /// Answers the list's question. The current exercise stays the same either way.
+    /// Answers the list's question.
     pub(super) fn answer_list_reset(&mut self, index: usize, key: Key) -> Vec<Effect> {
         if !matches!(key, Key::Char('y' | 'Y')) {
             self.notice = Some(Notice::info("Nothing was reset."));
@@ -86,10 +96,28 @@ impl Session {
         }
         vec![Effect::ResetOther(self.listed(index).name.clone())]
     }
+}
 
-    /// Returns the number of passed parts, if the exercise is unfinished and has any.
-    pub(crate) fn parts_to_keep(&self) -> Option<usize> {
-        let passed = self.passed_parts();
-        (passed.count > 0 && !passed.are_all()).then_some(passed.count)
+fn whole_reset_question(name: &str, loss: Option<String>) -> String {
+    match loss {
+        Some(loss) => format!("Reset {name}? That removes {loss}. {WAY_BACK} (y/n)"),
+        None => format!("Reset {name}? {WAY_BACK} (y/n)"),
     }
+}
+
+/// Names what the reset of a whole exercise removes besides its own code.
+fn loss(has_pass: bool, passed_parts: usize, other_stages: &[String]) -> Option<String> {
+    let mut losses = Vec::new();
+    if has_pass {
+        losses.push("your pass".into());
+    } else if passed_parts > 0 {
+        losses.push(format!("your {}", count(passed_parts, "passed part")));
+    }
+    losses.extend(work_on(other_stages));
+
+    (!losses.is_empty()).then(|| and_list(&losses))
+}
+
+fn work_on(stages: &[String]) -> Option<String> {
+    (!stages.is_empty()).then(|| format!("your work on {}", first_few(stages)))
 }

@@ -57,6 +57,7 @@ impl Session {
         let is_quiet = self.interview.is_none()
             && self.overlay.is_none()
             && self.notice.is_none()
+            && self.outcome.is_none()
             && self.deferred_notice.is_none()
             && self.agenda_panel == AgendaPanel::Closed
             && !self.is_hint_shown();

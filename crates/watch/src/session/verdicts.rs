@@ -57,6 +57,7 @@ impl Session {
 
     /// Switches to an item that was just saved.
     pub(super) fn follow_save(&mut self, item: usize) -> Vec<Effect> {
+        self.outcome = None;
         self.arrive(Current {
             item,
             has_new_save: true,

@@ -127,6 +127,7 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
         notice_lines.extend(notice::full_width(session, notice));
     }
 
+    notice_lines.extend(notice::outcome(session));
     notice_lines.extend(stage_check::line(session));
 
     // The learner asked for the hint, so it only yields to the notice.
@@ -142,7 +143,7 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
 
 fn question_text(session: &Session, question: &Question) -> String {
     match question {
-        Question::Reset => session.reset_question(),
+        Question::Reset(preview) => session.reset_question(preview),
         Question::Join => format!(
             "{} has your own code. Switch to the starting code? The stages that you skip won't \
                  count as passed. Your code will be saved, and u undoes the switch. (y/n)",

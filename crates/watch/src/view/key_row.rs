@@ -28,6 +28,7 @@ pub(super) fn is_taken(session: &Session) -> bool {
 
     session.is_hint_shown()
         || session.overlay.is_some()
+        || session.outcome.is_some()
         || session.failed_check().is_some()
         || is_in_notice
         || is_in_pass

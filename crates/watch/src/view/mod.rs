@@ -242,7 +242,7 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
                 ("any other key", "continue"),
             ]);
         }
-        Question::Reset if session.parts_to_keep().is_some() => {
+        Question::Reset(preview) if preview.part.is_some() => {
             return Some(vec![
                 ("p", "reset this part"),
                 ("y", "start over"),
@@ -251,7 +251,7 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
         }
         Question::UnlockHints => "show hint",
         Question::ShowSolution => "show solution",
-        Question::Reset => "reset",
+        Question::Reset(_) => "reset",
         Question::Undo { .. } => "undo",
         Question::Review(..) => "review",
         Question::Mock(_) => "start",

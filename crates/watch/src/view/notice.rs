@@ -1,9 +1,12 @@
-//! Renders a notice.
+//! Renders a notice, and the outcome of a reset or an undo.
 
 use backlings_base::text;
 use backlings_ui::{Mark, Style, Tone, invocation, sanitize};
 
 use crate::session::{Notice, Session};
+
+/// The way back is left out if it would cut the result to less than this.
+const MIN_RESULT_WIDTH: usize = 20;
 
 /// Renders the message, wrapped to `width`.
 pub(super) fn lines(notice: &Notice, width: usize, style: &Style) -> Vec<String> {
@@ -20,4 +23,24 @@ pub(super) fn lines(notice: &Notice, width: usize, style: &Style) -> Vec<String>
 /// Renders the message, wrapped to the screen.
 pub(super) fn full_width(session: &Session, notice: &Notice) -> Vec<String> {
     lines(notice, session.size.width, &session.style)
+}
+
+/// Renders the outcome in one row. A long result is cut, so that the way back stays on screen.
+pub(super) fn outcome(session: &Session) -> Option<String> {
+    let outcome = session.outcome.as_ref()?;
+    let style = &session.style;
+
+    let sign = style.paint(Tone::Good, style.mark(Mark::Passed));
+    let result = sanitize::one_line(&outcome.result, &Style::plain());
+    let result = format!("{sign} {result}");
+
+    let way_back = invocation::message(outcome.way_back);
+    let room = session
+        .size
+        .width
+        .saturating_sub(text::width(&way_back) + 1);
+    if room < MIN_RESULT_WIDTH {
+        return Some(result);
+    }
+    Some(format!("{} {way_back}", style.cut(&result, room)))
 }

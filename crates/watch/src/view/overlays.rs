@@ -149,16 +149,18 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     framed(session, title, lines, fit_keys(keys, width, style))
 }
 
-/// Renders the question about a reset, or else the notice. It takes at most half of the page.
+/// Renders the question about a reset, or else its outcome and the notice. They take at most half of the
+/// page.
 fn list_message(session: &Session, list: &List) -> Vec<String> {
     let question = list
         .to_reset
-        .map(|index| Notice::warn(session.list_reset_question(index)));
-    let Some(message) = question.as_ref().or(session.notice.as_ref()) else {
-        return Vec::new();
-    };
+        .as_ref()
+        .map(|(index, preview)| Notice::warn(session.list_reset_question(*index, preview)));
 
-    let mut lines = notice::full_width(session, message);
+    let mut lines = Vec::from_iter(notice::outcome(session));
+    if let Some(message) = question.as_ref().or(session.notice.as_ref()) {
+        lines.extend(notice::full_width(session, message));
+    }
     lines.truncate(session.page().div_ceil(2));
     lines
 }

@@ -2,7 +2,7 @@
 
 use backlings_base::logging::LogError;
 use backlings_base::text::first_few;
-use backlings_progress::{Progress, Store};
+use backlings_progress::{Activity, Progress, Store};
 use backlings_study::activity;
 
 use super::earlier_code::{EarlierCode, Origin};
@@ -84,13 +84,11 @@ fn unfinished_remark(
 
     let progress = store.progress();
     let activity = activity(copy.course, store).log_error("reading the history")?;
-    let has_work = |name: &str| {
-        let effort = activity.exercises.get(name);
-        progress.has_passed_parts(name) || effort.is_some_and(|it| it.has_own_code)
-    };
 
     let mut stages = copy.answered();
-    stages.retain(|name| !progress.is_done(name) && has_work(name) && is_later(name));
+    stages.retain(|name| {
+        !progress.is_done(name) && has_work(progress, &activity, name) && is_later(name)
+    });
     if stages.is_empty() {
         return None;
     }
@@ -98,4 +96,12 @@ fn unfinished_remark(
         "The project no longer has your unfinished work on {}.",
         first_few(&stages)
     ))
+}
+
+/// Returns whether the learner has passed or tested any code for a stage.
+pub(super) fn has_work(progress: &Progress, activity: &Activity, name: &str) -> bool {
+    let effort = activity.exercises.get(name);
+    progress.has_passed_own_tests(name)
+        || progress.has_passed_parts(name)
+        || effort.is_some_and(|it| it.has_own_code)
 }

@@ -8,6 +8,7 @@ mod interview;
 mod later_stages;
 mod listing;
 mod merged_edits;
+mod preview;
 mod reset;
 mod reset_selection;
 mod restore;
@@ -27,6 +28,7 @@ pub use interview::reset_for_interview;
 pub use later_stages::lost_to_take;
 pub use listing::{ListedCode, Owner, list_code};
 pub use merged_edits::{dismiss_merged_edits, merged_edit_notes};
+pub use preview::{PartPreview, ResetPreview, lost_to_starting_code};
 pub use reset::{
     Reset, ResetCode, added_files_note, part_to_reset, reset, reset_part, reset_selected,
     reset_stage_to,

@@ -42,9 +42,8 @@ pub fn reset(copy: WorkingCopy<'_>, store: &mut Store) -> Result<Saved, ResetErr
     let operation = Operation::new(OperationKind::Reset, &[&copy.exercise.name]);
     let resets = [files::as_reset(copy)];
     store.in_operation(operation, |store| {
-        let mut saved = reset_files(copy, "reset", store)?;
+        let saved = reset_files(copy, "reset", store)?;
         log_resets(copy.course, &resets, store)?;
-        saved.remarks.extend(later_stages::after_reset(copy, store));
         Ok(saved)
     })
 }
@@ -203,7 +202,7 @@ fn restore_stub(copy: WorkingCopy<'_>, why: &str, store: &mut Store) -> Result<S
 
 /// Returns the snapshot with which a part passed, unless that was in another language or in a release up
 /// to 0.14.
-fn passing_code(
+pub(super) fn passing_code(
     copy: WorkingCopy<'_>,
     passed: usize,
     store: &Store,
@@ -241,7 +240,9 @@ pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Sa
     let passed_parts = part_to_reset(copy.exercise, store)? - 1;
 
     if passed_parts == 0 {
-        return Ok(reset(copy, store)?);
+        let mut saved = reset(copy, store)?;
+        saved.remarks.extend(later_stages::after_reset(copy, store));
+        return Ok(saved);
     }
     let Some(start) = passing_code(copy, passed_parts, store)? else {
         bail_usage!(

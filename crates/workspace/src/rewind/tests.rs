@@ -86,6 +86,10 @@ impl Learner {
         name
     }
 
+    fn at_stake(&self, stage: &str) -> Vec<String> {
+        ResetPreview::of(copy(&self.workspace, stage), &self.store).other_stages
+    }
+
     fn list(&self) -> Vec<ListedCode> {
         list_code(copy(&self.workspace, FIRST), &self.store).unwrap()
     }
@@ -237,9 +241,28 @@ fn a_reset_names_the_later_stages_that_lose_their_code() {
         learner.test(stage, VerdictKind::Passed);
     }
 
-    let saved = reset(copy(&learner.workspace, FIRST), &mut learner.store).unwrap();
-    assert!(
-        saved.remarks[0].contains("you passed chat_broadcast"),
-        "{saved:?}"
-    );
+    assert_eq!(learner.at_stake(FIRST), [SECOND]);
+    assert_eq!(learner.at_stake(SECOND), [""; 0]);
+
+    let second = copy(&learner.workspace, SECOND);
+    assert_eq!(lost_to_starting_code(second, &learner.store), [FIRST]);
+}
+
+#[test]
+fn work_that_a_reset_has_removed_is_only_at_stake_again_after_an_undo_or_an_attempt() {
+    let mut learner = Learner::new();
+    learner.save("first");
+    learner.test(FIRST, VerdictKind::Passed);
+    learner.save("second");
+    learner.test(SECOND, VerdictKind::TestsFailed);
+
+    reset(copy(&learner.workspace, FIRST), &mut learner.store).unwrap();
+    assert_eq!(learner.at_stake(FIRST), [""; 0]);
+    learner.reverse(Direction::Undo);
+    assert_eq!(learner.at_stake(FIRST), [SECOND]);
+
+    learner.reverse(Direction::Redo);
+    learner.save("again");
+    learner.test(SECOND, VerdictKind::TestsFailed);
+    assert_eq!(learner.at_stake(FIRST), [SECOND]);
 }

@@ -159,3 +159,18 @@ fn x_is_part_of_a_search() {
     assert!(play.keys("l/xy").is_empty());
     assert!(play.screen().contains("/ xy"));
 }
+
+#[test]
+fn the_outcome_of_a_reset_outlasts_a_move_and_a_notice_in_one_row() {
+    let mut play = TestSession::new(&[true, false]);
+    let result = format!("Reset a, and removed {}.", "a lot of work, ".repeat(9));
+    play.event(Event::Outcome(Outcome::undoable(result)));
+    play.event(Event::Listed(Box::new(listing(&[false, false]))));
+    play.event(Event::Notice(Notice::info("Something else.")));
+
+    let is_outcome = |row: &str| row.starts_with("✓ Reset a") && row.ends_with("Press u to undo.");
+    assert!(play.screen().lines().any(is_outcome), "{}", play.screen());
+
+    play.event(Event::Saved);
+    assert!(!play.screen().contains("Reset a"));
+}

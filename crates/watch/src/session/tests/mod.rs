@@ -24,6 +24,8 @@ use crate::keybindings::Key;
 pub struct TestSession {
     pub session: Session,
     pub now: Duration,
+    /// What the workspace says about any reset.
+    pub reset_preview: ResetPreview,
 }
 
 pub fn item(name: &str) -> Item {
@@ -154,11 +156,19 @@ impl TestSession {
         Self {
             session,
             now: Duration::ZERO,
+            reset_preview: ResetPreview::default(),
         }
     }
 
     pub fn event(&mut self, event: Event) -> Vec<String> {
-        brief(&self.session.update(event, self.now))
+        let mut effects = self.session.update(event, self.now);
+        if effects
+            .pop_if(|it| matches!(it, Effect::PreviewReset(_)))
+            .is_some()
+        {
+            self.event(Event::ResetPreviewed(self.reset_preview.clone()));
+        }
+        brief(&effects)
     }
 
     pub fn keys(&mut self, keys: &str) -> Vec<String> {

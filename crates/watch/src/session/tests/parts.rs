@@ -86,12 +86,17 @@ fn the_chapter_opens_at_the_section_of_the_current_part() {
 }
 
 #[test]
-fn a_reset_offers_the_current_part_once_an_earlier_one_has_passed() {
+fn a_reset_offers_the_current_part_only_if_that_changes_something() {
     let (mut play, verdict) = halfway();
-    assert!(play.keys("xp").is_empty());
-
     play.judgement(Some(verdict), None);
-    play.keys("nx");
+    assert!(play.keys("nxp").is_empty());
+
+    play.reset_preview.part = Some(backlings_workspace::rewind::PartPreview {
+        number: 2,
+        other_stages: vec!["later".into()],
+    });
+    play.keys("x");
+    assert!(play.screen().contains("removes your work"));
     assert!(play.screen().contains("start of part 2"));
     assert_eq!(play.keys("p"), ["Reset(0, Part)"]);
 }

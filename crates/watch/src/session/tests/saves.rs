@@ -100,11 +100,7 @@ fn a_missing_file_is_reported_and_reset_restores_it() {
     };
     assert!(play.event(late).is_empty());
     assert_eq!(play.keys("xy"), ["Reset(0, Exercise)"]);
-    assert_eq!(
-        play.event(Event::Replaced(Notice::good("put back"))),
-        ["Judge(3, 0)"]
-    );
-    assert_eq!(play.notice(), "put back");
+    assert_eq!(play.event(Event::Replaced), ["Judge(3, 0)"]);
     assert_eq!(
         play.judged(VerdictKind::TestsFailed),
         ["Record(0, tests_failed, Looking)"],
@@ -118,7 +114,7 @@ fn a_reset_closes_the_hint() {
     let mut play = TestSession::new(&[false, false]);
     play.judged(VerdictKind::TestsFailed);
     play.keys("hxy");
-    play.event(Event::Replaced(Notice::good("Reset a.")));
+    play.event(Event::Replaced);
     play.event(Event::Untouched);
     let screen = play.screen();
     assert!(screen.contains("Reset a."), "{screen}");

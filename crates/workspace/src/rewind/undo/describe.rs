@@ -94,10 +94,21 @@ impl Reversal<'_> {
 }
 
 impl Reversed {
-    /// Returns a few sentences, however many exercises were affected. The paths come last, because a
-    /// small panel cuts them off.
+    /// Names the operation, as in "the reset of two_sum".
+    pub fn name(&self) -> String {
+        operation_name(&self.undoable)
+    }
+
+    /// Returns the sentences about any files that couldn't be put back or saved as usual.
+    pub fn exceptions(&self, workspace: &Workspace) -> Vec<String> {
+        let saved = self.code.iter().map(|code| &code.saved);
+        let moved = saved.flat_map(|saved| saved.moved_notes(workspace));
+        self.remarks.iter().cloned().chain(moved).collect()
+    }
+
+    /// Returns a few sentences, however many exercises were affected.
     pub fn describe(&self, workspace: &Workspace) -> Vec<String> {
-        let name = operation_name(&self.undoable);
+        let name = self.name();
         let when = ago(Timestamp::now().duration_since(self.undoable.at));
         let places = first_few(&Vec::from_iter(
             self.code.iter().map(|it| code_name(&it.exercise)),

@@ -1,11 +1,12 @@
 //! `backlings reset`: resets a part, an exercise, several exercises or the whole course.
 
+mod question;
+
 use backlings_base::exit::{UsageError, bail_usage};
 use backlings_base::paths;
-use backlings_base::text::{self, count, first_few};
+use backlings_base::text::{count, first_few};
 use backlings_course::{Course, Exercise, Language};
 use backlings_study::note::Audience;
-use backlings_study::passed_parts;
 use backlings_ui::{note, output, prompt};
 use backlings_workspace::projects::MAP;
 use backlings_workspace::rewind::{self, Reset, ResetCode};
@@ -17,6 +18,8 @@ use super::shared::{candidates, open, project};
 
 /// Ends the output of every command that can be undone.
 pub(super) const WAY_BACK: &str = "Run `backlings undo` to go back.";
+
+const CANCELED: &str = "Nothing was reset.";
 
 /// Options for `backlings reset`.
 #[derive(Clone, Debug, clap::Args)]
@@ -30,7 +33,7 @@ pub struct Options {
     /// Go back to the start of the current part, and keep the parts that have passed
     #[arg(long, conflicts_with = "language")]
     part: bool,
-    /// Reset the current exercise, or several, without asking for confirmation
+    /// Don't ask for confirmation
     #[arg(long, short)]
     yes: bool,
     /// Switch an exercise to this language, keeping your code, or start a project's stage from
@@ -46,14 +49,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     }
 
     let exercise = match options.exercises.as_slice() {
-        [] if options.language.is_none() => {
-            let exercise = context.exercise(None)?.clone();
-            let may_reset = options.yes || confirm_current(context, &exercise, options.part)?;
-            if !may_reset {
-                return output::lines(["Nothing was reset."]);
-            }
-            exercise
-        }
+        [] if options.language.is_none() => context.exercise(None)?.clone(),
         [word] if word == "all" && context.find_exercise(word).is_none() => {
             bail_usage!("to start the whole course over, run `backlings reset --all`");
         }
@@ -72,9 +68,15 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     match &options.language {
         Some(language) if exercise.is_stage() => {
             let language = starting_language(&context.course, &exercise, language)?;
+            if !options.yes && !question::starting_code(context, &exercise)? {
+                return output::lines([CANCELED]);
+            }
             reset_stage_to(context, &exercise, language)
         }
         Some(language) => switch_language(context, &exercise, language),
+        None if !options.yes && !question::one(context, &exercise, options)? => {
+            output::lines([CANCELED])
+        }
         None if options.part => reset_part(context, &exercise),
         None => {
             let reset = rewind::reset_selected(context, &[exercise])?;
@@ -94,7 +96,7 @@ fn start_over(context: &mut Context, is_confirmed: bool) -> anyhow::Result<()> {
              solutions. Your code will be saved, and `backlings undo` brings everything back.",
         ))?;
         if !prompt::confirm("Start the whole course over?")? {
-            return output::lines(["Nothing was reset."]);
+            return output::lines([CANCELED]);
         }
     }
 
@@ -116,9 +118,9 @@ fn reset_several(
     if exercises.is_empty() {
         return output::lines(["Nothing to reset: you haven't started any of these exercises."]);
     }
-    let may_reset = is_confirmed || confirm(context, &exercises)?;
+    let may_reset = is_confirmed || question::several(context, &exercises)?;
     if !may_reset {
-        return output::lines(["Nothing was reset."]);
+        return output::lines([CANCELED]);
     }
 
     let reset = rewind::reset_selected(context, &exercises)?;
@@ -305,60 +307,4 @@ fn starting_language(
         ))),
         _ => Ok(language),
     }
-}
-
-/// Names the exercise that the learner didn't, and asks whether to reset it or its current part.
-fn confirm_current(context: &Context, exercise: &Exercise, is_part: bool) -> anyhow::Result<bool> {
-    let name = &exercise.name;
-    let (target, consequence) = if is_part {
-        let part = rewind::part_to_reset(exercise, &context.store)?;
-        (format!("{name} to the start of part {part}"), None)
-    } else {
-        (name.clone(), passes_at_stake(context, exercise))
-    };
-    if !prompt::possible() {
-        bail_usage!("this would reset {target}; add --yes to confirm");
-    }
-
-    let mut sentences = Vec::from_iter(consequence);
-    sentences.push("Your code will be saved, and `backlings undo` brings it back.".into());
-    output::lines(output::paragraph(&sentences.join(" ")))?;
-    Ok(prompt::confirm(&format!("Reset {target}?"))?)
-}
-
-/// Says which passes a reset of the whole exercise would remove.
-fn passes_at_stake(context: &Context, exercise: &Exercise) -> Option<String> {
-    let name = &exercise.name;
-    let progress = context.store.progress();
-    if !progress.awaits_pass(name) {
-        return Some(format!("This removes your pass of {name}."));
-    }
-
-    match passed_parts(&context.store, exercise) {
-        0 => None,
-        passed => Some(format!(
-            "This removes your {}. To go back only to the start of the current part, add --part.",
-            count(passed, "passed part")
-        )),
-    }
-}
-
-fn confirm(context: &Context, exercises: &[Exercise]) -> anyhow::Result<bool> {
-    let total = count(exercises.len(), "exercise");
-    if !prompt::possible() {
-        bail_usage!("this would reset {total}; add --yes to confirm");
-    }
-
-    let names: Vec<&str> = exercises.iter().map(|one| one.name.as_str()).collect();
-    let mut lines = text::wrap(&names.join(", "), output::page(), "  ", "  ");
-    let passed = exercises
-        .iter()
-        .filter(|it| !context.store.progress().awaits_pass(&it.name));
-    lines.push(format!(
-        "Your code will be saved, and {} will be pending again.",
-        count(passed.count(), "passed exercise")
-    ));
-    output::lines(lines)?;
-
-    Ok(prompt::confirm(&format!("Reset {total}?"))?)
 }

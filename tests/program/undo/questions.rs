@@ -1,0 +1,94 @@
+//! Tests what a reset asks in a terminal, and what watch mode shows afterward.
+
+use super::commands::{parts_code, with_parts};
+use crate::support::fixtures::projects::{pass, script};
+use crate::support::pty::Terminal;
+use crate::support::{TestProject, write};
+
+/// Returns a project in which `one` has passed, and `two` has unfinished work.
+fn at_the_second_stage() -> TestProject {
+    let project = TestProject::with_script_project();
+    pass(&project, "one", "one");
+    write(&project.own("main.sh"), &script("one mine"));
+    project.fail(1, &["run", "two"]);
+    project
+}
+
+fn terminal(project: &TestProject, args: &[&str]) -> Terminal {
+    Terminal::run(&project.workspace(), project.command(args))
+}
+
+#[test]
+fn every_command_names_the_other_stage_before_it_removes_its_work() {
+    let project = at_the_second_stage();
+
+    for args in [
+        &["reset", "one"][..],
+        &["reset", "one", "--language", "sh"],
+        &["reset", "status=done"],
+    ] {
+        let mut terminal = terminal(&project, args);
+        terminal.wait_for("the question", |screen| {
+            screen.contains("your work on two") && screen.contains("[y/N]")
+        });
+        terminal.send("n\r");
+        terminal.wait_for_text("Nothing was reset.");
+        terminal.wait_for_exit();
+        assert_eq!(project.read_own("main.sh"), script("one mine"));
+    }
+}
+
+#[test]
+fn a_named_stage_is_reset_at_once_if_no_other_work_is_at_stake() {
+    let project = at_the_second_stage();
+    terminal(&project, &["reset", "one", "--yes"]).wait_for_exit();
+    assert_eq!(project.read_own("main.sh"), script(""));
+
+    // The first reset has already removed the work on the second stage.
+    write(&project.own("main.sh"), &script("again"));
+    terminal(&project, &["reset", "one"]).wait_for_exit();
+    assert_eq!(project.read_own("main.sh"), script(""));
+}
+
+#[test]
+fn a_reset_from_the_list_names_the_other_stage_and_keeps_its_result_in_one_row() {
+    let project = at_the_second_stage();
+    let watch = terminal(&project, &["watch"]);
+    watch.wait_for_text("q quit");
+    watch.resize(89, 14);
+
+    watch.send("lgx");
+    watch.wait_for_text("your work on two");
+    watch.send("y");
+    let result = "Reset one, and removed your work on two. Press u to undo.";
+    let screen = watch.wait_for("the result at the first stage", |screen| {
+        screen.contains(result) && screen.contains("stage 1 of")
+    });
+    assert!(screen.contains("q quit"), "{screen}");
+    assert!(!screen.contains("attempts"), "{screen}");
+
+    watch.send("u");
+    let screen = watch.wait_for_text("Undid the reset of one.");
+    assert!(screen.contains("q quit"), "{screen}");
+    assert!(!screen.contains("attempts"), "{screen}");
+    assert_eq!(project.read_own("main.sh"), script("one mine"));
+}
+
+#[test]
+fn a_part_is_not_offered_if_the_code_is_at_its_start() {
+    let project = with_parts();
+    project.save("long", &parts_code(1));
+    project.fail(1, &["run", "long"]);
+
+    let screen = terminal(&project, &["reset"]).wait_for_text("[y/N]");
+    assert!(!screen.contains("--part"), "{screen}");
+    terminal(&project, &["reset", "--part"]).wait_for_text("Nothing to reset");
+
+    let watch = terminal(&project, &["watch"]);
+    watch.wait_for_text("long.rs");
+    watch.send("x");
+    let screen = watch.wait_for("the question", |screen| {
+        screen.contains("your 1 passed part") && screen.contains("cancel")
+    });
+    assert!(!screen.contains("reset this part"), "{screen}");
+}
