@@ -44,6 +44,14 @@ fn every_step_of_a_required_stage_takes_at_most_an_hour_and_has_its_own_commit()
     }
 }
 
+#[test]
+fn every_part_is_a_step() {
+    let course = Course::official().unwrap();
+    let versions = course.exercises().iter().flat_map(Exercise::versions);
+    let lacking = versions.filter(|it| !it.parts.is_empty() && !it.parts.are_steps());
+    assert_eq!(Vec::from_iter(lacking.map(Exercise::dir)), [""; 0]);
+}
+
 fn longest_step(exercise: &Exercise) -> u32 {
     let parts = exercise.parts.iter().filter_map(|part| part.minutes);
     parts.max().unwrap_or(exercise.minutes)

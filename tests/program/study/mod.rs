@@ -8,3 +8,5 @@ mod roadmap_walk;
 mod simulation;
 mod skills;
 mod standing;
+#[cfg(unix)]
+mod steps;

@@ -10,7 +10,7 @@ use std::io::{IsTerminal, stdout};
 use backlings_base::exit::UsageError;
 use backlings_course::{Course, Exercise, ExerciseKind, Filter, Section, Status};
 use backlings_study::outline::Assignment;
-use backlings_study::{is_optional, is_skipped, selection};
+use backlings_study::{PassedParts, is_optional, is_skipped, selection};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Mark, Style, Tone, output};
@@ -172,14 +172,17 @@ impl<'a> Listing<'a> {
         } else {
             Mark::Pending
         };
+        // Scripts keep the single words, and a row for some of the parts already names those.
+        let is_whole_in_terminal = portion.label.is_none() && stdout().is_terminal();
+        let credit = PassedParts::credited(progress, exercise).filter(|_| is_whole_in_terminal);
         let time_or_status = if portion.is_done {
-            Status::Done.name().into()
+            credit.map_or(Status::Done.name().into(), |it| it.to_string())
         } else if let Some(unfinished) = unfinished {
             unfinished.state()
         } else if is_optional(progress, exercise) {
             "optional".into()
         } else if is_skipped(progress, exercise) {
-            "skipped".into()
+            credit.map_or("skipped".into(), |it| format!("{it}, skipped"))
         } else {
             format!("{} min", portion.minutes)
         };

@@ -36,7 +36,7 @@ impl Unfinished {
         match self.parts_passed {
             0 if self.was_reset => "reset".into(),
             0 => "started".into(),
-            passed => format!("{passed}/{} parts", self.parts),
+            passed => PassedParts::new(self.parts, passed, false).to_string(),
         }
     }
 }

@@ -113,7 +113,8 @@ impl Week {
                 .flat_map(|it| upcoming(&entries, it, schedule))
                 .collect(),
             pace: schedule.status(progress, today),
-            stage_ahead: catch_up::stage_ahead(course, progress, current).map(|it| it.name.clone()),
+            stage_ahead: catch_up::stage_to_suggest(course, progress, current)
+                .map(|it| it.name.clone()),
         })
     }
 }
@@ -271,6 +272,32 @@ mod tests {
         progress.set_skipped("two_sum", false);
         progress.set_current("conduit_tokens");
         assert_eq!(week(&progress).unwrap().left_behind.len(), 1);
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn nothing_is_proposed_from_a_skipped_week() {
+        for language in [Rust, Python, Go] {
+            let mut progress = on("junior", language);
+            let weeks = crate::outline::exercises_by_week(&outline(course(), &progress));
+            let names = Vec::from_iter(weeks.range(1..=4).flat_map(|(_, names)| names).cloned());
+            crate::restart_sequence(course(), &mut progress);
+            crate::set_skipped(course(), &mut progress, &names, true);
+
+            let week = week(&progress).unwrap();
+            assert!(week.upcoming.iter().all(|it| it.week > Some(4)), "{week:?}");
+            assert_eq!(week.stage_ahead, None);
+
+            let current = current_exercise(course(), &progress).unwrap();
+            let chapters = crate::reading::leading_to(course(), &progress, current);
+            let units = outline(course(), &progress);
+            for entry in units.iter().flat_map(|it| &it.entries) {
+                if let Content::Chapter(section) = entry.content {
+                    let is_proposed = chapters.iter().any(|it| it.id == section.id);
+                    assert!(!is_proposed || entry.week > Some(4), "{}", section.id);
+                }
+            }
+        }
     }
 
     #[test]

@@ -6,11 +6,12 @@ pub(crate) mod step;
 use backlings_course::Exercise;
 use backlings_progress::Progress;
 
-use crate::inclusion::is_included;
+use crate::inclusion::{is_included, is_optional};
 use step::Step;
 
 /// The count that every screen shows as the learner's progress. It includes the warm-up if they
-/// chose it, but no skipped or optional exercises, labs without a server or mock interviews.
+/// chose it, but no optional exercises or mock interviews. A skipped exercise or a lab without a server
+/// only counts with the steps that have passed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Completion {
     pub done: usize,
@@ -26,9 +27,15 @@ impl Completion {
 
     /// Like [`Self::of`], but counts their steps.
     pub fn of_steps<'c>(progress: &Progress, all: impl IntoIterator<Item = &'c Exercise>) -> Self {
-        let included = all.into_iter().filter(|it| is_included(progress, it));
-        let steps = included.flat_map(Step::of);
-        steps.map(|it| it.is_done(progress)).collect()
+        let mut steps = Vec::new();
+        for exercise in all.into_iter().filter(|it| !is_optional(progress, it)) {
+            let is_included = is_included(progress, exercise);
+            let are_done = Step::of(exercise)
+                .into_iter()
+                .map(|it| it.is_done(progress));
+            steps.extend(are_done.filter(|&is_done| is_done || is_included));
+        }
+        steps.into_iter().collect()
     }
 }
 

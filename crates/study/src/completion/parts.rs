@@ -1,5 +1,7 @@
 //! Tracks how many parts of an exercise the learner has passed, and which one is their current part.
 
+use std::fmt;
+
 use backlings_course::{Course, CourseError, Exercise};
 use backlings_progress::{Progress, Store};
 
@@ -32,6 +34,17 @@ impl PassedParts {
         Self { count, total }
     }
 
+    /// Returns the parts that count toward the learner's progress, if any do. A review takes none away.
+    pub fn credited(progress: &Progress, exercise: &Exercise) -> Option<Self> {
+        let recorded = progress.passed_parts_of(exercise);
+        let parts = Self::new(
+            exercise.parts.len(),
+            recorded,
+            progress.is_done(&exercise.name),
+        );
+        (exercise.parts.are_steps() && parts.count > 0).then_some(parts)
+    }
+
     pub fn are_all(self) -> bool {
         self.count == self.total
     }
@@ -44,6 +57,13 @@ impl PassedParts {
         } else {
             Some(self.count + 1)
         }
+    }
+}
+
+/// Formats the credit as every list shows it, such as "2/4 parts".
+impl fmt::Display for PassedParts {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}/{} parts", self.count, self.total)
     }
 }
 

@@ -38,6 +38,19 @@ pub fn stage_ahead<'c>(
     })
 }
 
+/// Returns the [`stage_ahead`] if the learner may be stuck. They aren't if they have skipped the stage
+/// before it, because it then offers its starting code when they get there.
+pub(crate) fn stage_to_suggest<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    current: &Exercise,
+) -> Option<&'c Exercise> {
+    let stage = stage_ahead(course, progress, current)?;
+    let sequence = Sequence::of(course, progress);
+    let blocker = sequence.blocked_by(&stage.name)?;
+    (!progress.is_skipped(blocker)).then_some(stage)
+}
+
 /// Returns the exercises that the learner has in the block of `exercise`.
 fn block_of<'c>(
     course: &'c Course,
@@ -68,7 +81,7 @@ pub(crate) fn behind_note(
         return None;
     }
 
-    let stage = stage_ahead(course, progress, current)?.name.clone();
+    let stage = stage_to_suggest(course, progress, current)?.name.clone();
     let is_in_block = block.iter().any(|exercise| exercise.name == stage);
     is_in_block.then_some(Note::SkipAhead { stage })
 }

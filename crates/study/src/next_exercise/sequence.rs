@@ -7,7 +7,7 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
 
-use crate::inclusion::is_included;
+use crate::inclusion::{is_included, is_optional};
 use crate::roadmap::entry_stages::entry_stages;
 use crate::{Completion, Step, roadmap_exercises, today};
 
@@ -16,6 +16,8 @@ use crate::{Completion, Step, roadmap_exercises, today};
 #[derive(Clone, Debug, Default)]
 pub struct Sequence {
     steps: Vec<Step>,
+    /// The steps of the skipped exercises and the labs without a server, which count once they have passed.
+    left_out: Vec<Step>,
     /// The indices of each exercise's steps.
     positions: HashMap<String, Range<usize>>,
     /// The stage that each stage of the course builds on. A learner whose roadmap doesn't have
@@ -48,16 +50,25 @@ impl Sequence {
             return Self::of_roadmap(course, progress);
         }
 
-        planned.retain(|exercise| is_included(progress, exercise));
         let roadmap = roadmap_exercises(course, progress);
-        Self::from_steps(planned.into_iter().map(Step::of)).for_learner(course, progress, &roadmap)
+        Self::of_included(progress, &planned).for_learner(course, progress, &roadmap)
     }
 
     /// Returns the sequence that the learner has without an interview plan.
     pub fn of_roadmap(course: &Course, progress: &Progress) -> Self {
         let roadmap = roadmap_exercises(course, progress);
-        let included = roadmap.iter().filter(|it| is_included(progress, it));
-        Self::from_steps(included.copied().map(Step::of)).for_learner(course, progress, &roadmap)
+        Self::of_included(progress, &roadmap).for_learner(course, progress, &roadmap)
+    }
+
+    fn of_included(progress: &Progress, exercises: &[&Exercise]) -> Self {
+        let required = exercises.iter().filter(|it| !is_optional(progress, it));
+        let (included, left_out): (Vec<&Exercise>, Vec<&Exercise>) =
+            required.partition(|it| is_included(progress, it));
+
+        Self {
+            left_out: left_out.into_iter().flat_map(Step::of).collect(),
+            ..Self::from_steps(included.into_iter().map(Step::of))
+        }
     }
 
     /// Returns a sequence with one step for each name, in which nothing is done or blocked.
@@ -253,9 +264,11 @@ impl Sequence {
         self.next(after).or(self.steps.first())
     }
 
-    /// Counts the steps.
+    /// Counts the steps, along with those that passed before their exercise was left out.
     pub fn completion(&self) -> Completion {
-        self.steps.iter().map(|it| self.has_passed(it)).collect()
+        let passed_earlier = self.left_out.iter().filter(|it| self.has_passed(it));
+        let steps = self.steps.iter().chain(passed_earlier);
+        steps.map(|it| self.has_passed(it)).collect()
     }
 }
 
@@ -399,6 +412,28 @@ mod tests {
         sequence.waiting.insert("two".into());
         assert_eq!(sequence.resume_at("four"), "three");
         assert_eq!(sequence.resume_at("three"), "three");
+    }
+
+    #[test]
+    fn every_count_keeps_the_passed_parts_of_a_skipped_exercise() {
+        let course = crate::fixture::course();
+        let exercise = course.exercise("sql_self_joins").unwrap();
+        let mut progress = Progress::default();
+        progress.set_roadmap("junior");
+        progress.pass_parts_of(exercise, 3);
+
+        for is_skipped in [false, true] {
+            progress.set_skipped(&exercise.name, is_skipped);
+            let completion = Sequence::of(course, &progress).completion();
+            assert_eq!(completion.done, 3);
+
+            let roadmap = roadmap_exercises(course, &progress);
+            assert_eq!(Completion::of_steps(&progress, roadmap), completion);
+
+            let units = crate::outline::outline(course, &progress);
+            let done: usize = units.iter().map(|it| it.completion(None).done).sum();
+            assert_eq!(done, 3);
+        }
     }
 
     #[test]

@@ -194,6 +194,28 @@ impl<'c> Unit<'c> {
             }
         }
     }
+
+    /// A chapter can't be skipped on its own. It goes with the step that it leads to, or that it follows
+    /// at the end of a week, once that week has no step left to do.
+    fn skip_chapters_of_skipped_weeks(&mut self, progress: &Progress) {
+        let is_pending_step =
+            |it: &Entry<'_>| it.exercise().is_some() && it.state == State::Pending;
+
+        for week in self.entries.chunk_by_mut(|one, next| one.week == next.week) {
+            if week.iter().any(is_pending_step) {
+                continue;
+            }
+
+            let mut neighbor = week.iter().rev().find_map(Entry::exercise);
+            for entry in week.iter_mut().rev() {
+                neighbor = entry.exercise().or(neighbor);
+                let is_skipped = neighbor.is_some_and(|it| progress.is_skipped(&it.name));
+                if entry.state == State::Pending && is_skipped {
+                    entry.state = State::Skipped;
+                }
+            }
+        }
+    }
 }
 
 /// Returns a block's theme. A course that has none gets the block's focus, or else its topics.
@@ -264,6 +286,22 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
     builder.units
 }
 
+/// Returns the IDs of the chapters that the learner has skipped.
+pub(super) fn skipped_chapters<'c>(course: &'c Course, progress: &Progress) -> HashSet<&'c str> {
+    let mut ids = HashSet::new();
+    let is_skipped = |exercise: &Exercise| progress.is_skipped(&exercise.name);
+    if !course.exercises().iter().any(is_skipped) {
+        return ids;
+    }
+
+    for entry in outline(course, progress).iter().flat_map(|it| &it.entries) {
+        if let (Content::Chapter(section), State::Skipped) = (&entry.content, entry.state) {
+            ids.insert(section.id.as_str());
+        }
+    }
+    ids
+}
+
 /// Returns the names of the exercises that have a step in each week, including the skipped ones.
 pub fn exercises_by_week(units: &[Unit<'_>]) -> BTreeMap<u32, Vec<String>> {
     let all_weeks = units.iter().filter_map(|unit| unit.weeks.clone()).flatten();
@@ -300,6 +338,7 @@ impl<'c> Builder<'c, '_> {
             entries: steps.into_iter().flat_map(|it| self.entries(it)).collect(),
         };
         unit.assign_weeks();
+        unit.skip_chapters_of_skipped_weeks(self.progress);
         self.units.push(unit);
     }
 
@@ -352,6 +391,8 @@ impl<'c> Builder<'c, '_> {
         let is_skipped = is_skipped(self.progress, exercise);
         for step in Step::of(exercise) {
             let is_done = step.is_done(self.progress);
+            // A part that has passed keeps its credit.
+            let is_skipped = is_skipped && !is_done;
             entries.push(Entry::new(
                 Content::Step(exercise, step),
                 is_done,

@@ -8,6 +8,7 @@ use backlings_course::{Block, BlockExercises, BlockStep, Course, Exercise, Langu
 use backlings_progress::{InterviewPlan, Progress, Task, TaskKind};
 
 use super::offered_blocks;
+use super::outline::skipped_chapters;
 use crate::inclusion::is_chapter_for;
 use crate::{comes_first, is_for_other_learners, is_optional, is_skipped, today};
 
@@ -262,8 +263,11 @@ pub fn leading_to<'c>(
 
     // The learner doesn't stop at every exercise, and the chapters carry over to the next stop.
     let is_stop = |it: &Exercise| !is_skipped(progress, it) && !comes_first(course, progress, it);
+    let skipped_chapters = skipped_chapters(course, progress);
     let is_to_read = |section: &Section| {
-        !progress.read.contains(&section.id) && !is_section_skipped(progress, section)
+        !progress.read.contains(&section.id)
+            && !is_section_skipped(progress, section)
+            && !skipped_chapters.contains(section.id.as_str())
     };
 
     let mut chapters_before = Vec::new();

@@ -198,8 +198,11 @@ impl<'a> Header<'a> {
 
     fn position(&self) -> String {
         let sequence = &self.session.sequence;
+        let total = sequence.completion().total;
+        // The passed parts of skipped exercises count as earlier steps.
+        let left_out = total - sequence.steps().len();
         match sequence.position(&self.item.name) {
-            Some(first) => format!("{}/{}", first + self.step(), sequence.steps().len()),
+            Some(first) => format!("{}/{total}", left_out + first + self.step()),
             None => "(extra)".into(),
         }
     }

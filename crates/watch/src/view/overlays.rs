@@ -1,6 +1,7 @@
 //! Renders the overlays: the pager and the exercise list.
 
 use backlings_base::text;
+use backlings_study::PassedParts;
 use backlings_ui::{Mark, Style, Tone, sanitize};
 
 use super::line::{fit_keys, justify};
@@ -206,9 +207,17 @@ fn list_counts(session: &Session, list: &List) -> String {
 /// Returns the width of the list's status column.
 fn status_width(session: &Session) -> usize {
     let started = session.agenda.iter().flat_map(|agenda| &agenda.unfinished);
-    match started.map(|exercise| exercise.state().len()).max() {
-        Some(widest) => widest.max("1/2 parts".len()),
-        None => "done".len(),
+    let started = started.map(|exercise| exercise.state());
+    let done = session.sequence.done.iter();
+    let statuses = started.chain(done.map(|name| done_status(session, name)));
+    statuses.map(|it| it.len()).fold("done".len(), usize::max)
+}
+
+/// Shows the credit for a completed exercise, so that the list adds up to its count of steps.
+fn done_status(session: &Session, name: &str) -> String {
+    match session.sequence.steps_of(name).len() {
+        0 | 1 => "done".into(),
+        parts => PassedParts::new(parts, parts, true).to_string(),
     }
 }
 
@@ -297,7 +306,7 @@ fn list_line(session: &Session, index: usize, is_selected: bool, name_width: usi
     let item = session.listed(index);
 
     let (mark, status) = if session.is_done(item) {
-        (Mark::Passed, "done".into())
+        (Mark::Passed, done_status(session, &item.name))
     } else if let Some(started) = session.searchable().started(item) {
         (Mark::Started, started.state())
     } else {

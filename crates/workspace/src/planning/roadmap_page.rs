@@ -10,7 +10,7 @@ use backlings_course::{Course, Exercise, File};
 use backlings_progress::{Progress, Store, is_conflict_marker};
 use backlings_study::outline::{Content, Entry, State, Unit, outline};
 use backlings_study::unfinished::{Unfinished, unfinished};
-use backlings_study::{Completion, Step, StepPart, activity};
+use backlings_study::{Completion, PassedParts, Step, StepPart, activity};
 
 use crate::Workspace;
 use crate::files::{self, Contents};
@@ -31,7 +31,7 @@ const STARTED_ITEM: &str = "- Started: ";
 /// What marks the next step of an unfinished exercise.
 const STARTED_STEP: &str = ", **started**";
 
-/// The stages whose parts are listed below them.
+/// The exercises whose parts are listed below them.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Expanded {
     Started,
@@ -56,12 +56,17 @@ fn index(
     }
 
     for unit in outline(course, progress) {
-        text += &unit_section(&unit, unfinished, expanded);
+        text += &unit_section(&unit, progress, unfinished, expanded);
     }
     text
 }
 
-fn unit_section(unit: &Unit<'_>, unfinished: &[Unfinished], expanded: Expanded) -> String {
+fn unit_section(
+    unit: &Unit<'_>,
+    progress: &Progress,
+    unfinished: &[Unfinished],
+    expanded: Expanded,
+) -> String {
     let Completion { done, total } = unit.completion(None);
     let facts = match (total, unit.minutes()) {
         (0, 0) => "There is nothing for you to do here.".into(),
@@ -83,8 +88,8 @@ fn unit_section(unit: &Unit<'_>, unfinished: &[Unfinished], expanded: Expanded) 
         }
         text.push('\n');
 
-        for entries in week.chunk_by(are_in_same_stage) {
-            let items = stage_items(entries, unfinished, expanded);
+        for entries in week.chunk_by(are_parts_of_one_exercise) {
+            let items = part_items(entries, progress, unfinished, expanded);
             text += &items.unwrap_or_else(|| list_item(&entries[0], unfinished));
         }
     }
@@ -99,11 +104,8 @@ fn started_item(course: &Course, unfinished: &Unfinished) -> Option<String> {
     if unfinished.is_waiting {
         text += ", passed its own tests and is waiting for its check";
     } else if unfinished.parts > 0 {
-        let _ = write!(
-            text,
-            ", {} of {} parts passed",
-            unfinished.parts_passed, unfinished.parts
-        );
+        let parts = PassedParts::new(unfinished.parts, unfinished.parts_passed, false);
+        let _ = write!(text, ", {parts}");
     }
     if !unfinished.is_on_roadmap {
         text += ", outside your roadmap";
@@ -111,7 +113,7 @@ fn started_item(course: &Course, unfinished: &Unfinished) -> Option<String> {
     Some(text + "\n")
 }
 
-/// Renders one entry of the roadmap as an item of a task list.
+/// Renders a chapter, or an exercise that is a single step, as an item of a task list.
 fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
     let description = match &entry.content {
         Content::Chapter(chapter) => format!(
@@ -120,54 +122,58 @@ fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
             chapter.id
         ),
         Content::Step(exercise, step) => {
-            describe_step(exercise, step.part.as_ref()) + started_mark(entry, step, unfinished)
+            describe_step(exercise) + started_mark(entry, step, unfinished)
         }
     };
     task(&description, entry.state, entry.minutes)
 }
 
-fn are_in_same_stage(one: &Entry<'_>, next: &Entry<'_>) -> bool {
-    match (stage_part(one), stage_part(next)) {
+fn are_parts_of_one_exercise(one: &Entry<'_>, next: &Entry<'_>) -> bool {
+    match (part_of(one), part_of(next)) {
         (Some((first, _)), Some((second, _))) => first.exercise == second.exercise,
         _ => false,
     }
 }
 
-fn stage_part<'e>(entry: &'e Entry<'_>) -> Option<(&'e Step, &'e StepPart)> {
+fn part_of<'e>(entry: &'e Entry<'_>) -> Option<(&'e Step, &'e StepPart)> {
     match &entry.content {
-        Content::Step(exercise, step) if exercise.is_stage() => Some((step, step.part.as_ref()?)),
-        Content::Step(..) | Content::Chapter(_) => None,
+        Content::Step(_, step) => Some((step, step.part.as_ref()?)),
+        Content::Chapter(_) => None,
     }
 }
 
-/// Renders a stage's parts in one week as a single item, with a nested list if the stage is expanded.
+/// Renders an exercise's parts in one week as a single item, with a nested list if it is expanded.
 /// Returns `None` for any other entries.
-fn stage_items(
+fn part_items(
     entries: &[Entry<'_>],
+    progress: &Progress,
     unfinished: &[Unfinished],
     expanded: Expanded,
 ) -> Option<String> {
     let last_entry = entries.last()?;
-    let stage = last_entry.exercise()?;
-    let (_, first) = stage_part(entries.first()?)?;
-    let (_, last) = stage_part(last_entry)?;
+    let exercise = last_entry.exercise()?;
+    let (_, first) = part_of(entries.first()?)?;
+    let (_, last) = part_of(last_entry)?;
 
     let parts = if entries.len() == last.total {
-        count(last.total, "part")
+        let credit = PassedParts::credited(progress, exercise);
+        credit.map_or_else(|| count(last.total, "part"), |it| it.to_string())
     } else if entries.len() == 1 {
         format!("part {}", last.number)
     } else {
         format!("parts {} to {}", first.number, last.number)
     };
-    let description = format!("{}, {parts}", describe_step(stage, None));
+    let description = format!("{}, {parts}", describe_step(exercise));
     let minutes = entries.iter().map(|entry| entry.minutes).sum();
     let mut text = task(&description, last_entry.state, minutes);
 
-    let is_started = unfinished.iter().any(|started| started.name == stage.name);
+    let is_started = unfinished
+        .iter()
+        .any(|started| started.name == exercise.name);
     if is_started || expanded == Expanded::All {
         for entry in entries {
-            let (step, part) = stage_part(entry)?;
-            let title = escape_markdown(&part.title);
+            let (step, part) = part_of(entry)?;
+            let title = describe_part(exercise, part);
             let mark = started_mark(entry, step, unfinished);
             let description = format!("Part {}: {title}{mark}", part.number);
             let _ = write!(text, "  {}", task(&description, entry.state, entry.minutes));
@@ -198,26 +204,23 @@ fn task(description: &str, state: State, minutes: u32) -> String {
     }
 }
 
-/// Names an exercise and its part, with a link to the file to edit.
-fn describe_step(exercise: &Exercise, part: Option<&StepPart>) -> String {
-    // A part may be named after its file.
-    let path = match part {
-        Some(part) if exercise.files.contains(&part.title) => {
-            format!("{}/{}", exercise.dir(), part.title)
-        }
-        _ => exercise.main_path(),
-    };
-
+/// Names an exercise, with a link to the file to edit.
+fn describe_step(exercise: &Exercise) -> String {
+    let path = exercise.main_path();
     let mut text = format!("{} (`{}`)", link(&exercise.title, &path), exercise.name);
     if exercise.is_stage() {
         let dir = exercise.code_dir();
         let _ = write!(text, " in {}", link(&dir, &dir));
     }
-    if let Some(part) = part {
-        let title = escape_markdown(&part.title);
-        let _ = write!(text, ", part {}: {title}", part.number);
-    }
     text
+}
+
+/// Returns a part's title, as a link if it is named after its file.
+fn describe_part(exercise: &Exercise, part: &StepPart) -> String {
+    if exercise.files.contains(&part.title) {
+        return link(&part.title, &format!("{}/{}", exercise.dir(), part.title));
+    }
+    escape_markdown(&part.title)
 }
 
 fn link(text: &str, path: &str) -> String {
@@ -264,7 +267,7 @@ pub fn write_index(
         unfinished.sort_by(|one, other| one.name.cmp(&other.name));
 
         let text = index(course, progress, &unfinished, Expanded::Started);
-        // Other stages may have been started on the computer that wrote the file.
+        // Other exercises may have been started on the computer that wrote the file.
         let every_line = || index(course, progress, &unfinished, Expanded::All);
         let is_untouched = |name: &str, current: &Contents| {
             let current_text = current.text();
@@ -292,7 +295,7 @@ fn has_only_lines_like(index: &str, new: &str) -> bool {
             .strip_suffix(", skipped")
             .or(line.strip_suffix(" min"))
             .unwrap_or(&line);
-        line.replace(|it: char| it.is_ascii_digit() || it == ',' || it == ' ', "")
+        line.replace(|it: char| it.is_ascii_digit() || ", /".contains(it), "")
     };
     let new_lines: HashSet<String> = new.lines().map(without_progress).collect();
 
