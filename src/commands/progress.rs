@@ -28,13 +28,10 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     match options.format {
         ReportFormat::Json => output::json(&progress)?,
         ReportFormat::Html => output::text(&html::page(&progress, today()))?,
-        ReportFormat::Text => {
-            let lines = match output::rows() {
-                Some(rows) if !options.all && !options.exercises => text::panel(&progress, rows),
-                _ => text::lines(&progress, options.all, options.exercises),
-            };
-            output::lines(lines)?
+        ReportFormat::Text if options.all || options.exercises => {
+            output::lines(text::details(&progress, options.all, options.exercises))?
         }
+        ReportFormat::Text => output::lines(text::summary(&progress, output::rows()))?,
     }
     Ok(())
 }

@@ -62,7 +62,7 @@ impl Learner {
     fn progress_text(&self) -> String {
         let guide = self.context.course.guide().unwrap();
         let progress = Progress::new(&self.context, &guide).unwrap();
-        crate::progress::text::lines(&progress, false, false).join(" ")
+        crate::progress::text::summary(&progress, None).join(" ")
     }
 
     /// Returns each line of the readiness list, followed by its state.
@@ -137,12 +137,11 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
     for (roadmap, language) in [("junior", Rust), ("mid", Python), ("senior", Go)] {
         let context = &Learner::new(roadmap, &[language]).context;
         let guide = context.course.guide().unwrap();
-        let lines =
-            crate::progress::text::lines(&Progress::new(context, &guide).unwrap(), false, false);
+        let lines = crate::progress::text::summary(&Progress::new(context, &guide).unwrap(), None);
         let text = lines.join("\n");
         assert!(text.contains(" of 16") && text.contains("-16  "), "{text}");
         assert!(
-            text.contains("Next steps") && !text.contains("Today"),
+            text.contains("Next step ") && !text.contains("Today"),
             "{text}"
         );
         // In a narrow terminal, the tests get narrow lines too.
@@ -162,6 +161,12 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
                 lines,
             };
             crate::weeks::add(&mut page, &units, None, 6);
+            crate::weeks::add_row(&mut page, &units, Some(16));
+            assert!(
+                page.lines.last().unwrap().contains('▸'),
+                "{:#?}",
+                page.lines
+            );
             let lines = page.lines;
             assert!(
                 lines
@@ -177,7 +182,7 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
 fn the_panel_has_the_roadmaps_total_and_no_row_that_reports_nothing() {
     let context = &Learner::new("junior", &[Rust]).context;
     let guide = context.course.guide().unwrap();
-    let lines = crate::progress::text::panel(&Progress::new(context, &guide).unwrap(), 14);
+    let lines = crate::progress::text::summary(&Progress::new(context, &guide).unwrap(), Some(14));
 
     let roadmap = Sequence::of_roadmap(&context.course, context.store.progress());
     let total = format!(" 0/{} steps done", roadmap.completion().total);
@@ -187,10 +192,46 @@ fn the_panel_has_the_roadmaps_total_and_no_row_that_reports_nothing() {
     );
 
     let text = lines.join("\n");
-    assert!(text.contains("Next steps"), "{text}");
+    assert!(text.contains("Next step "), "{text}");
     for empty in ["Review ", "Unfinished", "Weak spots", "Current", "0 hints"] {
         assert!(!text.contains(empty), "{text}");
     }
+}
+
+#[test]
+fn a_terminal_gets_the_map_and_the_names_of_the_unfinished_exercises() {
+    let mut learner = Learner::new("junior", &[Rust]);
+    let names = ["sql_self_joins", "sql_ranking", "bash_access_logs"];
+    let Context { store, course, .. } = &mut learner.context;
+    for name in names {
+        let exercise = course.exercise(name).unwrap();
+        store.update(|it| it.pass_parts_of(exercise, 1)).unwrap();
+    }
+
+    let guide = learner.context.course.guide().unwrap();
+    let progress = Progress::new(&learner.context, &guide).unwrap();
+    for height in [14, 19, 20, 30] {
+        let lines = crate::progress::text::summary(&progress, Some(height));
+        let text = lines.join("\n");
+        assert!(lines.len() <= height - 2 && !text.contains('`'), "{text}");
+        assert!(names.iter().all(|name| text.contains(name)), "{text}");
+
+        let map_rows = lines.iter().filter(|line| line.contains("Weeks ")).count();
+        assert!(map_rows > 0 && (map_rows == 1) == (height < 20), "{text}");
+    }
+}
+
+#[test]
+fn the_full_roadmap_lists_its_next_steps() {
+    let context = &Learner::new(FULL_ROADMAP, &[Rust]).context;
+    let guide = context.course.guide().unwrap();
+    let progress = Progress::new(context, &guide).unwrap();
+
+    let text = crate::progress::text::summary(&progress, Some(14)).join("\n");
+    assert!(
+        text.contains("Next steps") && !text.contains("Weeks"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -203,7 +244,7 @@ fn the_panel_names_a_current_exercise_that_is_outside_the_roadmap() {
 
     let context = &learner.context;
     let guide = context.course.guide().unwrap();
-    let lines = crate::progress::text::panel(&Progress::new(context, &guide).unwrap(), 14);
+    let lines = crate::progress::text::summary(&Progress::new(context, &guide).unwrap(), Some(14));
 
     let row = lines.iter().find(|line| line.contains("Current"));
     assert!(

@@ -1,4 +1,5 @@
-//! Draws a whole roadmap in a few lines: a row for each block, with a small bar for each week.
+//! Draws a whole roadmap in a few lines: a row for each block, with a small bar for each week, or
+//! those bars alone in one row.
 
 use std::ops::RangeInclusive;
 
@@ -61,12 +62,58 @@ pub(crate) fn add(page: &mut Page, units: &[Unit<'_>], next: Option<&str>, max_r
         };
         page.lines.push(format!(
             "  {} {}  {}{} {}",
-            style.sign(row.mark()),
+            style.sign(mark(row.completion(), row.is_current)),
             text::pad(&row.label, label_width),
             text::pad(&style.cut(&row.theme, theme_width), theme_width),
             bars,
             style.paint(Tone::Dim, text::pad_left(&row.tally(), tally_width))
         ));
+    }
+}
+
+/// Adds one line with a bar for each week, and marks the `current` one. Without room for bars, each week
+/// gets a mark.
+pub(crate) fn add_row(page: &mut Page, units: &[Unit<'_>], current: Option<u32>) {
+    let style = &page.style;
+
+    let mut weeks = Vec::new();
+    for unit in units {
+        let numbers = unit.weeks.clone().into_iter().flatten();
+        weeks.extend(numbers.map(|number| (number, unit.completion(Some(number)))));
+    }
+    let (Some((first, _)), Some((last, _))) = (weeks.first(), weeks.last()) else {
+        return;
+    };
+
+    let mut line = format!("Weeks {first}-{last} ");
+    let columns_per_week = page.width.saturating_sub(text::width(&line)) / weeks.len();
+    let bar_width = columns_per_week.saturating_sub(1).min(BAR_WIDTH);
+    let has_bars = style.draws_bars() && bar_width > 1;
+
+    for (number, steps) in weeks {
+        let is_current = current == Some(number);
+        line += &match (has_bars, is_current) {
+            (true, true) => style.sign(Mark::Current) + &week_bar(steps, bar_width, style),
+            (true, false) => format!(" {}", week_bar(steps, bar_width, style)),
+            (false, _) => format!(" {}", style.sign(mark(steps, is_current))),
+        };
+    }
+    page.lines.push(style.cut(&line, page.width).into_owned());
+}
+
+fn week_bar(steps: Completion, width: usize, style: &Style) -> String {
+    match steps.total {
+        0 => style.paint(Tone::Dim, style.mark(Mark::Rule).repeat(width)),
+        total => bar::cells(steps.done, total, width, style),
+    }
+}
+
+fn mark(steps: Completion, is_current: bool) -> Mark {
+    match steps {
+        _ if is_current => Mark::Current,
+        Completion { done: 0, .. } => Mark::Pending,
+        Completion { done, total } if done < total => Mark::Started,
+        _ => Mark::Passed,
     }
 }
 
@@ -130,23 +177,11 @@ impl Row {
         }
     }
 
-    fn mark(&self) -> Mark {
-        if self.is_current {
-            return Mark::Current;
-        }
-
-        match self.completion() {
-            Completion { done: 0, .. } => Mark::Pending,
-            Completion { done, total } if done < total => Mark::Started,
-            _ => Mark::Passed,
-        }
-    }
-
     fn bars(&self, style: &Style) -> String {
-        let bars = self.bars.iter().map(|week| match week.total {
-            0 => style.paint(Tone::Dim, style.mark(Mark::Rule).repeat(BAR_WIDTH)),
-            total => bar::cells(week.done, total, BAR_WIDTH, style),
-        });
+        let bars = self
+            .bars
+            .iter()
+            .map(|week| week_bar(*week, BAR_WIDTH, style));
         bars.map(|bar| format!(" {bar}")).collect()
     }
 

@@ -1,6 +1,6 @@
 //! Renders the answer to "what do I do today, and why?" for watch mode and `backlings progress`.
 
-use backlings_base::text::{self, capitalized, minutes};
+use backlings_base::text::{self, capitalized, first_few, minutes};
 use backlings_study::Completion;
 use backlings_study::agenda::{Agenda, Focus, NextTask, Work};
 use backlings_study::week::{Upcoming, UpcomingKind, Week};
@@ -11,7 +11,7 @@ use super::{Mark, Style, Tone, agenda, invocation, recap};
 const MAX_ITEMS: usize = 6;
 const MIN_ITEMS: usize = 3;
 /// A narrower window has no room to say when each item is due.
-const MIN_WIDTH_FOR_DATES: usize = 54;
+const MIN_WIDTH_FOR_DATES: usize = 52;
 
 /// The view's words, before they are fitted to a window.
 #[derive(Default)]
@@ -22,6 +22,8 @@ pub struct View {
     items: Vec<Item>,
     /// How much is left, and the pace.
     pub facts: String,
+    /// The exercises of earlier weeks that the learner hasn't started.
+    pub untouched: Vec<String>,
 }
 
 struct Item {
@@ -49,7 +51,8 @@ pub fn lines(agenda: &Agenda, width: usize, rows: usize, style: &Style) -> Vec<S
     };
     let mut header = paragraph(&view.heading, "", Tone::Strong);
     let why = paragraph(&view.why, "", Tone::Dim);
-    let footer = paragraph(&view.facts, "  ", Tone::Info);
+    let mut footer = paragraph(&view.facts, "  ", Tone::Info);
+    footer.extend(paragraph(&view.untouched_note(), "  ", Tone::Info));
 
     let fewest_items = view.items.len().min(MIN_ITEMS);
     let rows_with_why = header.len() + why.len() + fewest_items + footer.len();
@@ -108,20 +111,11 @@ impl View {
         }
 
         // The started ones are listed as unfinished.
-        let untouched = week
-            .left_behind
-            .iter()
-            .filter(|step| !agenda.is_started(&step.exercise))
-            .count();
-        if untouched > 0 {
-            facts.push(text::count(untouched, "earlier step") + " not started");
-        }
+        let mut untouched = Vec::from_iter(week.left_behind.iter().map(|it| it.exercise.clone()));
+        untouched.retain(|name| !agenda.is_started(name));
+        untouched.dedup();
 
-        let item = |upcoming: &Upcoming| Item {
-            title: title(upcoming, agenda),
-            when: when(upcoming, week, agenda),
-            minutes: upcoming.minutes,
-        };
+        let item = |upcoming| upcoming_item(upcoming, week, agenda);
         let heading = match week.number {
             Some(number) => format!("Week {number} of {}{separator}{}", week.total, week.theme),
             None => week.theme.clone(),
@@ -131,7 +125,19 @@ impl View {
             why: week.why.clone(),
             items: week.upcoming.iter().map(item).collect(),
             facts: facts.join(separator),
+            untouched,
         }
+    }
+
+    /// Names the first few of the exercises that were left untouched. It is empty if there are none.
+    pub fn untouched_note(&self) -> String {
+        if self.untouched.is_empty() {
+            return String::new();
+        }
+        format!(
+            "Not started in earlier weeks: {}",
+            first_few(&self.untouched)
+        )
     }
 
     /// Describes each of the next few steps, for a page that does its own layout.
@@ -147,25 +153,72 @@ impl View {
     pub fn item_lines(&self, width: usize, style: &Style) -> Vec<String> {
         let mut lines = Vec::new();
         for (index, item) in self.items.iter().take(MAX_ITEMS).enumerate() {
-            let shows_dates = width >= MIN_WIDTH_FOR_DATES;
-            let when = if shows_dates { item.when.as_str() } else { "" };
-            let timing = format!("{when} {:>3} min", item.minutes);
-
-            // The mark and two spaces take three columns.
-            let title_width = width.saturating_sub(text::width(&timing) + 3);
-            let title = text::pad(&style.cut(&item.title, title_width), title_width);
             let mark = if index == 0 {
                 Mark::Current
             } else {
                 Mark::Pending
             };
-            lines.push(format!(
-                "{} {title} {}",
-                style.sign(mark),
-                style.paint(Tone::Dim, timing)
-            ));
+            // The mark and a space take two columns.
+            let line = item.line(width.saturating_sub(2), style);
+            lines.push(format!("{} {line}", style.sign(mark)));
         }
         lines
+    }
+}
+
+impl Item {
+    fn line(&self, width: usize, style: &Style) -> String {
+        let shows_dates = width >= MIN_WIDTH_FOR_DATES;
+        let when = if shows_dates { self.when.as_str() } else { "" };
+        let timing = format!("{when} {:>3} min", self.minutes);
+
+        let title_width = width.saturating_sub(text::width(&timing) + 1);
+        let title = text::pad(&style.cut(&self.title, title_width), title_width);
+        format!("{title} {}", style.paint(Tone::Dim, timing))
+    }
+}
+
+/// Renders a line for the week's next step.
+pub fn next_step(week: &Week, agenda: &Agenda, width: usize, style: &Style) -> Option<String> {
+    let is_step = |upcoming: &&Upcoming| matches!(upcoming.kind, UpcomingKind::Step(_));
+    let step = week.upcoming.iter().find(is_step)?;
+    Some(upcoming_item(step, week, agenda).line(width, style))
+}
+
+/// Renders a line for the chapters that come before the week's next step, if there are any.
+pub fn reading_first(week: &Week, width: usize, style: &Style) -> Option<String> {
+    let mut chapters = 0;
+    let mut minutes = 0;
+    for upcoming in &week.upcoming {
+        let UpcomingKind::Reading(number) = upcoming.kind else {
+            break;
+        };
+        chapters += number;
+        minutes += upcoming.minutes;
+    }
+
+    let first = &week.upcoming.first()?.title;
+    let title = match chapters {
+        0 => return None,
+        1 => first.clone(),
+        _ => format!("{chapters} chapters, starting with {first}"),
+    };
+    let when = String::new();
+    Some(
+        Item {
+            title,
+            when,
+            minutes,
+        }
+        .line(width, style),
+    )
+}
+
+fn upcoming_item(upcoming: &Upcoming, week: &Week, agenda: &Agenda) -> Item {
+    Item {
+        title: title(upcoming, agenda),
+        when: when(upcoming, week, agenda),
+        minutes: upcoming.minutes,
     }
 }
 

@@ -326,8 +326,7 @@ fn assert_progress_fits_at_every_point(roadmap: &str, language: Language) {
         assert!(lines.iter().all(|it| it.chars().count() <= 80), "{text}");
 
         let (_, json) = project.json(&["progress"]);
-        let panel = lines[lines.len().saturating_sub(13)..].join("\n");
-        assert_panel_has_the_essentials(&panel, &json, point);
+        assert_panel_has_the_essentials(&text, &json, point);
         #[cfg(unix)]
         assert_panel_has_the_essentials(&progress_in_a_panel(&project), &json, point);
 
@@ -365,14 +364,15 @@ fn progress_in_a_panel(project: &TestProject) -> String {
     let lines = Vec::from_iter(screen.trim_end().lines());
     assert!(lines.len() <= 14 && lines[0] == "typed", "{screen}");
     assert!(lines[1].ends_with(" steps done"), "{screen}");
+    assert!(lines[2].starts_with("Weeks 1-16"), "{screen}");
     screen
 }
 
 fn assert_panel_has_the_essentials(panel: &str, json: &Value, point: Point) {
     let place = match point {
-        Point::Day1 => &["Week 1 of 16", "Next steps"][..],
-        Point::Week5 => &["Week 5 of 16", "Next steps"],
-        Point::AfterBreak => &["Welcome back", "roadmap --resume", "Next steps"],
+        Point::Day1 => &["Week 1 of 16", "Next step "][..],
+        Point::Week5 => &["Week 5 of 16", "Next step "],
+        Point::AfterBreak => &["Welcome back", "roadmap --resume", "Next step "],
         Point::End => &["Roadmap finished", "You built", "Next"],
     };
     assert_has_all(panel, place);

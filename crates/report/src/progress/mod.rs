@@ -172,8 +172,6 @@ pub struct Progress<'a> {
     #[serde(skip)]
     course: &'a Course,
     #[serde(skip)]
-    has_unfinished_stage: bool,
-    #[serde(skip)]
     is_current_done: bool,
     #[serde(skip)]
     agenda: Agenda,
@@ -232,11 +230,6 @@ impl<'a> Progress<'a> {
         let other_exercises = other_efforts(context, activity, &efforts);
 
         let agenda = planning::agenda(&context.workspace, course, &context.store)?;
-        let has_unfinished_stage = agenda
-            .unfinished
-            .iter()
-            .filter_map(|unfinished| course.exercise(&unfinished.name))
-            .any(|exercise| exercise.is_stage());
 
         let days = activity.days.iter().map(|(date, day)| DayJson {
             date: *date,
@@ -300,13 +293,17 @@ impl<'a> Progress<'a> {
             exercises: efforts,
             other_exercises,
             details: StandingJson::new(context, activity, &agenda),
-            has_unfinished_stage,
             is_current_done: current.is_some_and(|name| progress.is_done(name)),
             agenda,
             units: outline(course, progress),
             next: next_exercises(course, progress).into_iter().next(),
             recent: recent_passes(context),
         })
+    }
+
+    /// Returns whether the learner follows a roadmap that is divided into weeks.
+    fn has_weeks(&self) -> bool {
+        !self.blocks.is_empty() && !self.is_project_only
     }
 
     /// Returns the effort for the roadmap's exercises, and then for the others.

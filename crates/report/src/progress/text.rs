@@ -3,12 +3,14 @@
 use backlings_base::text::{self, count, hours};
 use backlings_course::standard_names;
 use backlings_study::Completion;
+use backlings_study::agenda::Focus;
 use backlings_study::interview::{Mock, MockKind};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::{Style, Tone, output, skills};
 use jiff::tz::TimeZone;
 
-use super::{Progress, Tally, today};
+use super::today::{self, Steps};
+use super::{Progress, Tally};
 use crate::page::Page;
 use crate::weeks;
 
@@ -20,40 +22,74 @@ const MAX_LABEL_WIDTH: usize = 34;
 /// How many of the latest mock interviews are shown.
 const RECENT_MOCKS: usize = 3;
 
-/// The rows that a terminal of 24 has above the next prompt.
-const SCREEN_ROWS: usize = 23;
+/// The height that the report assumes if it isn't printed in a terminal.
+const DEFAULT_HEIGHT: usize = 25;
+/// In a lower terminal, the map is a single row.
+const MIN_HEIGHT_FOR_BLOCKS: usize = 20;
 /// The most rows that today's part takes in a longer report.
 const TODAY_ROWS: usize = 13;
 /// The rows of the line with the command, and of the next prompt.
 const PROMPT_ROWS: usize = 2;
 
-/// Renders the total and what to do next, for a terminal that has `height` rows.
-pub fn panel(progress: &Progress<'_>, height: usize) -> Vec<String> {
+/// Renders one screenful for a terminal that has `height` rows, or without one, for a pipe.
+pub fn summary(progress: &Progress<'_>, height: Option<usize>) -> Vec<String> {
+    if progress.has_weeks() && progress.plan.is_none() {
+        return with_map(progress, height.unwrap_or(DEFAULT_HEIGHT));
+    }
+    if let Some(height) = height {
+        return with_upcoming_steps(progress, height);
+    }
+
+    // The overview has the statistics.
+    let today = today::lines(progress, Steps::Upcoming, "", TODAY_ROWS);
+    let rows = DEFAULT_HEIGHT.saturating_sub(PROMPT_ROWS + today.len() + 1);
+    separated([overview(progress, false, rows), today])
+}
+
+/// Renders the total, the map of the weeks and what to do today.
+fn with_map(progress: &Progress<'_>, height: usize) -> Vec<String> {
+    let mut page = Page::new();
+    add_headline(&mut page, progress.title, progress.tally.shown);
+
+    if height < MIN_HEIGHT_FOR_BLOCKS {
+        let current_week = match &progress.agenda.focus {
+            Focus::Week(week) => week.number,
+            Focus::Interview { .. } | Focus::Finished { .. } => None,
+        };
+        weeks::add_row(&mut page, &progress.units, current_week);
+    } else {
+        let other_rows = PROMPT_ROWS + page.lines.len() + today::min_rows(progress, Steps::Next);
+        let rows = height.saturating_sub(other_rows);
+        weeks::add(&mut page, &progress.units, progress.next.as_deref(), rows);
+    }
+    with_today(page, progress, Steps::Next, height)
+}
+
+/// Renders the total and the next few steps, for a learner whose work has no weeks.
+fn with_upcoming_steps(progress: &Progress<'_>, height: usize) -> Vec<String> {
     let mut page = Page::new();
     if progress.plan.is_some() {
         add_headline(&mut page, INTERVIEW_PLAN, progress.agenda.completion);
     } else {
         add_headline(&mut page, progress.title, progress.tally.shown);
     }
+    with_today(page, progress, Steps::Upcoming, height)
+}
 
+/// Fills the rest of the terminal with what to do today.
+fn with_today(page: Page, progress: &Progress<'_>, steps: Steps, height: usize) -> Vec<String> {
     let rows = height.saturating_sub(PROMPT_ROWS + page.lines.len());
-    let today = today::lines(progress, &statistics(progress, false), rows);
+    let today = today::lines(progress, steps, &statistics(progress, false), rows);
     [page.lines, today].concat()
 }
 
-/// Renders the roadmap's weeks or topics, and below them what to do today. `all` adds the other ways to
-/// count, and `exercises` adds the effort for each exercise. Either one puts today's part first.
-pub fn lines(progress: &Progress<'_>, all: bool, exercises: bool) -> Vec<String> {
+/// Renders what to do today, and below it the roadmap's weeks or topics. `all` adds the other ways to
+/// count, and `exercises` adds the effort for each exercise.
+pub fn details(progress: &Progress<'_>, all: bool, exercises: bool) -> Vec<String> {
     // The overview has the statistics.
-    let today = today::lines(progress, "", TODAY_ROWS);
-
-    if all || exercises {
-        let overview = overview(progress, all, usize::MAX);
-        return separated([today, overview, ending(progress, all, exercises)]);
-    }
-
-    let rows = SCREEN_ROWS.saturating_sub(today.len() + 1);
-    separated([overview(progress, all, rows), today])
+    let today = today::lines(progress, Steps::Upcoming, "", TODAY_ROWS);
+    let overview = overview(progress, all, usize::MAX);
+    separated([today, overview, ending(progress, all, exercises)])
 }
 
 /// Joins sections with a blank line between them.
@@ -87,7 +123,7 @@ fn overview(progress: &Progress<'_>, show_all: bool, rows: usize) -> Vec<String>
         let other_rows = page.lines.len() + skills.len() + footer.lines.len();
         let rows_for_bars = rows.saturating_sub(other_rows);
 
-        let has_weeks = !progress.blocks.is_empty() && !progress.is_project_only;
+        let has_weeks = progress.has_weeks();
         if has_weeks {
             weeks::add(
                 &mut page,
@@ -170,17 +206,15 @@ fn add_headline(page: &mut Page, title: &str, count: Completion) {
 
 /// Adds the results of the latest mock interviews, newest first.
 fn add_mocks(page: &mut Page, mocks: &[Mock]) {
-    if !mocks.is_empty() {
-        page.heading("Mock interviews");
+    match mocks.len() {
+        0 => {}
+        1..=RECENT_MOCKS => page.heading("Mock interviews"),
+        total => page.heading(&format!("Mock interviews (last {RECENT_MOCKS} of {total})")),
     }
     for mock in mocks.iter().rev().take(RECENT_MOCKS) {
         let day = mock.started.to_zoned(TimeZone::system()).date();
         let label = format!("  {day}  {}  ", mock.kind.name());
         page.wrapped(&mock_result(mock), &label, "    ");
-    }
-    if mocks.len() > RECENT_MOCKS {
-        let more = format!("`backlings mock` lists all {}.", mocks.len());
-        page.painted(Tone::Dim, &more, "  ");
     }
 }
 

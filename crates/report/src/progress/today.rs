@@ -4,11 +4,11 @@
 use backlings_base::text::{self, count, minutes};
 use backlings_course::standard_names;
 use backlings_study::agenda::{Agenda, Focus};
-use backlings_study::note::{Audience, Note};
 use backlings_study::recap::Recap;
-use backlings_ui::layout::{Layout, Priority, list_within, list_within_with};
-use backlings_ui::week::View;
-use backlings_ui::{Style, Tone, agenda as words, invocation, note, recap};
+use backlings_study::week::Week;
+use backlings_ui::layout::{Layout, Priority, list_in_rows, list_within, list_within_with};
+use backlings_ui::week::{View, next_step, reading_first};
+use backlings_ui::{Style, Tone, agenda as words, invocation, recap, skills};
 
 use super::Progress;
 use super::standing::WeakSubjectJson;
@@ -24,8 +24,38 @@ const FAR_BEHIND_MINUTES: u32 = 8 * 60;
 const STEPS: [Priority; 3] = [Priority::Required, Priority::High, Priority::Medium];
 const SUBJECTS: [Priority; 3] = [Priority::Required, Priority::High, Priority::High];
 
-/// Renders as much as fits in `rows`. The `statistics` come last, if there is room for them.
-pub(super) fn lines(progress: &Progress<'_>, statistics: &str, rows: usize) -> Vec<String> {
+/// How much of what comes next is listed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Steps {
+    /// Only the next step, below a map that shows the rest.
+    Next,
+    Upcoming,
+}
+
+/// Renders as much as fits in `rows`. The unfinished exercises get the rows that nothing as important
+/// needs, and the `statistics` come last.
+pub(super) fn lines(
+    progress: &Progress<'_>,
+    steps: Steps,
+    statistics: &str,
+    rows: usize,
+) -> Vec<String> {
+    let used_rows = layout(progress, steps, statistics, 1).height(Priority::High);
+    let unfinished_rows = 1 + rows.saturating_sub(used_rows);
+    layout(progress, steps, statistics, unfinished_rows).fit(rows)
+}
+
+/// Returns the number of rows that [`lines`] takes however few it is given.
+pub(super) fn min_rows(progress: &Progress<'_>, steps: Steps) -> usize {
+    layout(progress, steps, "", 1).height(Priority::Required)
+}
+
+fn layout(
+    progress: &Progress<'_>,
+    steps: Steps,
+    statistics: &str,
+    unfinished_rows: usize,
+) -> Layout {
     let agenda = &progress.agenda;
     let Page { width, style, .. } = Page::new();
     let mut today = Today {
@@ -33,38 +63,54 @@ pub(super) fn lines(progress: &Progress<'_>, statistics: &str, rows: usize) -> V
         width,
         style,
     };
+    if steps == Steps::Next {
+        today.layout.gap();
+    }
 
     // The week's chapters would reveal the pattern of the interview's problem.
     if progress.is_interviewing {
         today.add_current(progress);
-        return today.layout.fit(rows);
+        return today.layout;
     }
 
+    let view = View::of(agenda, &style);
     match &agenda.focus {
         Focus::Finished {
             recap,
             next_roadmap,
             ..
         } => today.add_finish(recap, next_roadmap.as_deref()),
-        Focus::Week(_) | Focus::Interview { .. } => today.add_next_steps(agenda),
+        Focus::Week(week) if steps == Steps::Next => {
+            today.add_week(agenda, &view);
+            today.add_next_step(agenda, week);
+        }
+        Focus::Week(_) | Focus::Interview { .. } => {
+            today.add_week(agenda, &view);
+            today.add_upcoming_steps(&view);
+        }
     }
     if is_on_detour(progress) {
         today.add_current(progress);
     }
+
     today.add_reviews(agenda);
-    today.add_unfinished(agenda);
-    if progress.has_unfinished_stage
-        && let Some(stage) = agenda.stage_ahead().map(String::from)
-    {
-        let offer = note::render(&Note::SkipAhead { stage }, Audience::CommandLine);
-        today.add(Priority::Medium, "", &offer);
+    today.add_unfinished(agenda, unfinished_rows);
+    if !view.untouched.is_empty() {
+        let names = list_within(&view.untouched, ", ", today.room());
+        today.add_line(Priority::High, "Not started", &names);
     }
     today.add_weak_subjects(&progress.details.weak_subjects);
+
     if !statistics.is_empty() {
         today.add(Priority::Medium, "So far", statistics);
     }
-
-    today.layout.fit(rows)
+    if steps == Steps::Next
+        && let Some(skills) = &progress.skills
+    {
+        let summary = skills::summary(skills, width, &style);
+        today.layout.add(Priority::Medium, summary);
+    }
+    today.layout
 }
 
 /// Returns whether the current exercise is pending, although no other row names it.
@@ -118,17 +164,18 @@ impl Today {
         );
     }
 
-    fn add_next_steps(&mut self, agenda: &Agenda) {
-        let view = View::of(agenda, &self.style);
+    fn add_week(&mut self, agenda: &Agenda, view: &View) {
         self.add_paragraph(Priority::Required, Tone::Strong, &view.heading);
         self.add_paragraph(Priority::Required, Tone::Info, &view.facts);
 
+        let welcome = agenda.days_away.map(words::welcome_back);
         let minutes_behind = agenda.minutes_behind().unwrap_or(0);
-        if let Some(days) = agenda.days_away {
-            self.add_paragraph(Priority::High, Tone::Info, &words::welcome_back(days));
-        }
         if agenda.is_behind_after_break() || minutes_behind >= FAR_BEHIND_MINUTES {
-            self.add_paragraph(Priority::Required, Tone::Info, words::HOW_TO_RESUME);
+            let situation = welcome.unwrap_or_else(|| "You don't have to catch up.".into());
+            let advice = format!("{situation} {}", words::HOW_TO_RESUME);
+            self.add_paragraph(Priority::Required, Tone::Info, &advice);
+        } else if let Some(welcome) = welcome {
+            self.add_paragraph(Priority::High, Tone::Info, &welcome);
         }
 
         if let Focus::Week(week) = &agenda.focus
@@ -140,7 +187,18 @@ impl Today {
                 self.add_line(Priority::Medium, "You built", &built);
             }
         }
+    }
 
+    fn add_next_step(&mut self, agenda: &Agenda, week: &Week) {
+        if let Some(line) = reading_first(week, self.room(), &self.style) {
+            self.add_line(Priority::High, "Read first", &line);
+        }
+        if let Some(line) = next_step(week, agenda, self.room(), &self.style) {
+            self.add_line(Priority::Required, "Next step", &line);
+        }
+    }
+
+    fn add_upcoming_steps(&mut self, view: &View) {
         // Some of these belong to later days, so each line says when it is due.
         for (index, line) in view.item_lines(self.room(), &self.style).iter().enumerate() {
             let label = if index == 0 { "Next steps" } else { "" };
@@ -176,7 +234,6 @@ impl Today {
 
             let names = list_within(&names, ", ", self.room().saturating_sub(details.len()));
             self.add(Priority::Required, "Review", &(names + &details));
-            self.add_note(Priority::Low, "Start with `backlings review NAME`.");
         }
 
         if let Some(cards @ 1..) = agenda.cards_due {
@@ -185,20 +242,13 @@ impl Today {
         }
     }
 
-    fn add_unfinished(&mut self, agenda: &Agenda) {
+    fn add_unfinished(&mut self, agenda: &Agenda, rows: usize) {
         let names: Vec<_> = agenda.unfinished.iter().map(words::unfinished).collect();
-        if names.is_empty() {
-            return;
-        }
+        let lines = list_in_rows(&names, self.room(), rows, &self.style);
 
-        let list = list_within(&names, ", ", self.room());
-        self.add(Priority::Required, "Unfinished", &list);
-
-        if list == names.join(", ") {
-            self.add_note(Priority::Low, "Continue with `backlings watch NAME`.");
-        } else {
-            let all = format!("`backlings list status=started` lists all {}.", names.len());
-            self.add_note(Priority::Medium, &all);
+        for (index, line) in lines.iter().enumerate() {
+            let label = if index == 0 { "Unfinished" } else { "" };
+            self.add_line(Priority::Required, label, line);
         }
     }
 
@@ -237,21 +287,13 @@ impl Today {
         self.layout.add(priority, vec![line]);
     }
 
-    fn add_note(&mut self, priority: Priority, message: &str) {
-        self.add_painted(priority, Tone::Dim, message, &self.label(""));
-    }
-
     fn add_paragraph(&mut self, priority: Priority, tone: Tone, message: &str) {
-        self.add_painted(priority, tone, message, "");
-    }
-
-    fn add_painted(&mut self, priority: Priority, tone: Tone, message: &str, indent: &str) {
         let mut page = Page {
             style: self.style,
             width: self.width,
             lines: Vec::new(),
         };
-        page.painted(tone, message, indent);
+        page.painted(tone, message, "");
         self.layout.add(priority, page.lines);
     }
 }

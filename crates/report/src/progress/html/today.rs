@@ -37,6 +37,9 @@ fn next_steps(agenda: &Agenda) -> String {
 
     let view = View::of(agenda, &Style::plain());
     let mut body = paragraph(&view.facts);
+    if !view.untouched.is_empty() {
+        body += &paragraph(&view.untouched_note());
+    }
     if let Some(days) = agenda.days_away {
         body += &paragraph(&words::welcome_back(days));
     }
