@@ -144,8 +144,7 @@ fn start(global: &Global, options: &Options, presentation: Presentation) -> anyh
 
     if let Some(mock) = Mocks::of(&context).live_coding() {
         session_options.interview = Some(mock);
-        session_options.notice =
-            Some("Resumed your mock interview. Press q to leave or end it.".into());
+        session_options.notice = Some("Resumed your mock interview.".into());
         return run_session(global, context, session_options);
     }
 

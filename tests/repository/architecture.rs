@@ -89,6 +89,7 @@ const WATCH: Layers = &[
     &["options", "threads", "view"],
     &["serve", "session"],
     &["file_watcher"],
+    &["notice"],
     &["exercise_list", "keybindings", "workspace_guard"],
 ];
 

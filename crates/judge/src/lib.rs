@@ -51,7 +51,7 @@ pub use toolchains::python::Python;
 pub use toolchains::rust::{Toolchain, clean_env};
 pub use verdict::environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
 pub use verdict::evidence::{Hang, HangState, Prints, Rerun, Stack};
-pub use verdict::explanation::{Certainty, Frame, KnownMistake, Trace, TraceKind};
+pub use verdict::explanation::{Certainty, Frame, KnownMistake, RuleReference, Trace, TraceKind};
 pub use verdict::filter::TestFilter;
 pub use verdict::location::Location;
 pub use verdict::sections::{Section, SectionKind};

@@ -130,6 +130,35 @@ pub fn render(note: &Note, audience: Audience) -> String {
     }
 }
 
+/// Returns whether the note's text for watch mode tells the learner to press a key.
+pub fn names_key(note: &Note) -> bool {
+    match note {
+        Note::RealCheck { .. }
+        | Note::Detour { .. }
+        | Note::NextStage { .. }
+        | Note::SkipAhead { .. }
+        | Note::StartingCode(_) => true,
+        Note::Patch(offer) => offer.applies,
+        Note::StrayCopy { .. }
+        | Note::CloneEdit { .. }
+        | Note::EditedVersion { .. }
+        | Note::IgnoredVersion { .. }
+        | Note::Server(_)
+        | Note::Replica(_)
+        | Note::Bypassed { .. }
+        | Note::CheckedOut { .. }
+        | Note::OldAnswer { .. }
+        | Note::Filtered { .. }
+        | Note::Seeded(_)
+        | Note::PassedOver { .. }
+        | Note::ProjectFinished { .. }
+        | Note::BlockedStage { .. }
+        | Note::Framework(_)
+        | Note::AddedFilesKept { .. }
+        | Note::AddedFilesUnreadable { .. } => false,
+    }
+}
+
 /// Only watch mode offers a patch.
 fn patch(offer: &PatchOffer) -> String {
     let does = &offer.does;

@@ -14,6 +14,7 @@ mod event_loop;
 mod exercise_list;
 mod file_watcher;
 mod keybindings;
+mod notice;
 mod options;
 mod session;
 mod threads;

@@ -3,11 +3,10 @@
 use std::path::Path;
 
 use backlings_base::iter::only;
-use backlings_base::paths;
 use backlings_base::syntax::Syntax;
-use backlings_base::text::{and_list, is_word_break};
+use backlings_base::text::is_word_break;
 use backlings_course::{Course, Exercise, steps};
-use backlings_judge::{Failure, Location, Sources};
+use backlings_judge::{Failure, Location, RuleReference, Sources};
 
 /// Prepares a failure for display. A wrong result points to the function that returned it, a
 /// stage's test points to its rules, and a line that is of no use to the learner is left out.
@@ -19,11 +18,7 @@ pub fn relocate_failure(
     sources: &Sources,
     failure: &mut Failure,
 ) {
-    if let Some(rules) = broken_rules(course, exercise, &failure.test) {
-        let mut lines: Vec<&str> = failure.details.trim_end().lines().collect();
-        lines.push(&rules);
-        failure.details = lines.join("\n");
-    }
+    failure.rules = broken_rules(course, exercise, &failure.test).map(Box::new);
 
     let Some(location) = &failure.location else {
         return;
@@ -102,22 +97,18 @@ fn bash_error_line(output: &str, script: &str) -> Option<usize> {
 }
 
 /// Refers to the rules that a test checks. A regression test is named `STAGE::TEST`.
-fn broken_rules(course: &Course, exercise: &Exercise, test: &str) -> Option<String> {
+fn broken_rules(course: &Course, exercise: &Exercise, test: &str) -> Option<RuleReference> {
     let earlier = test
         .split_once("::")
         .and_then(|(stage, test)| Some((course.exercise(stage)?, test)));
     let (exercise, test) = earlier.unwrap_or((exercise, test));
-    let numbers = Vec::from_iter(exercise.rules.get(test)?.iter().map(u32::to_string));
-    let rules = match numbers.len() {
-        0 => return None,
-        1 => "rule",
-        _ => "rules",
-    };
-    Some(format!(
-        "See {rules} {} in {}",
-        and_list(&numbers),
-        paths::shown(exercise.main_path())
-    ))
+    let numbers = Vec::from_iter(exercise.rules.get(test)?.iter().copied());
+    if numbers.is_empty() {
+        return None;
+    }
+
+    let path = exercise.main_path();
+    Some(RuleReference { numbers, path })
 }
 
 /// Returns the location of the learner's function that a test called with `input`. That is the

@@ -37,6 +37,14 @@ pub enum Certainty {
     RuleOnly,
 }
 
+/// The numbered rules of a statement that a failed test checks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RuleReference {
+    pub numbers: Vec<u32>,
+    /// The statement's path, relative to the workspace.
+    pub path: String,
+}
+
 /// An error or a hang in the learner's program, and where in their code it happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trace {

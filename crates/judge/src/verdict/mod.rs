@@ -19,7 +19,7 @@ use std::time::Duration;
 use backlings_course::{ContentHash, ExpectedFailure, Parts, Runner, VerdictName};
 
 use evidence::{Rerun, Stack};
-use explanation::{Frame, KnownMistake, Trace};
+use explanation::{Frame, KnownMistake, RuleReference, Trace};
 use filter::TestFilter;
 use location::Location;
 use sections::Section;
@@ -310,6 +310,8 @@ pub struct Failure {
     pub stack: Option<Box<Stack>>,
     /// The error or the hang in the learner's code, once the failure has been explained.
     pub trace: Option<Box<Trace>>,
+    /// The rules that the test checks, once the failure has been prepared for display.
+    pub rules: Option<Box<RuleReference>>,
 }
 
 impl Failure {

@@ -41,7 +41,7 @@ pub(super) fn failure_rows(
 
     // A table or a stage's details need the rows more than the other tests' names do.
     let has_table = table::count_rows(&message) > 1;
-    let is_long = has_table || !first.details.is_empty();
+    let is_long = has_table || !first.details.is_empty() || first.rules.is_some();
     let max_names = if !format.brief {
         usize::MAX
     } else if is_long {

@@ -53,6 +53,7 @@ mod tests {
             details: String::new(),
             stack: None,
             trace: None,
+            rules: None,
         }
     }
 

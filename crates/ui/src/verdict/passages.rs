@@ -4,8 +4,6 @@ use backlings_judge::{Section, SectionKind};
 
 use super::message::is_pointer;
 
-/// Starts the line that the `diagnosis` crate adds to name the rules that a test checks.
-const RULE_REFERENCE: &str = "See rule";
 /// Starts a Python traceback.
 pub(super) const TRACEBACK: &str = "Traceback ";
 
@@ -17,7 +15,6 @@ pub(super) enum Passage<'a> {
     Replay(String),
     /// A seed, or the path of a full record.
     Pointer(String),
-    RuleReference(String),
     Prose(String),
 }
 
@@ -30,8 +27,6 @@ pub(super) fn passages<'a>(sections: &'a [Section<'a>]) -> Vec<Passage<'a>> {
         } else if section.kind == SectionKind::Reproduction {
             let preface = take_preface(&mut passages);
             passages.push(Passage::Replay(preface + &text));
-        } else if text.starts_with(RULE_REFERENCE) {
-            passages.push(Passage::RuleReference(text));
         } else if is_pointer(&text) {
             passages.push(Passage::Pointer(text));
         } else {

@@ -1,7 +1,9 @@
 //! Lays out a failure's details: a stage's exchange, log and replay command, or a traceback.
 
+use backlings_base::paths;
+use backlings_base::text::and_list;
 use backlings_judge::markers::{ASIDE_LABELS, REPRODUCTION_REMARK};
-use backlings_judge::{Failure, Section, SectionKind, Trace};
+use backlings_judge::{Failure, RuleReference, Section, SectionKind, Trace};
 
 use super::passages::{Passage, TRACEBACK, passages};
 use super::rows::{Link, MAX_DISTANCE, Rank, Row, Tier, bind, demote_after, distant, join};
@@ -32,13 +34,29 @@ pub(super) fn rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
             Passage::List(section) => report.list(section),
             Passage::Replay(text) => report.replay(text),
             Passage::Pointer(text) => message::pointer_rows(&report.lines(text).concat(), format),
-            Passage::RuleReference(text) => {
-                format.rows(Tier::Pointer.at(1), &report.lines(text).concat())
-            }
             Passage::Prose(text) => report.prose(text.trim_end()),
         });
     }
+
+    if let Some(rules) = &failure.rules {
+        let text = report.lines(&rule_reference(rules)).concat();
+        rows.extend(format.rows(Tier::Pointer.at(1), &text));
+    }
     rows
+}
+
+fn rule_reference(rules: &RuleReference) -> String {
+    let noun = if rules.numbers.len() == 1 {
+        "rule"
+    } else {
+        "rules"
+    };
+    let numbers = Vec::from_iter(rules.numbers.iter().map(u32::to_string));
+    format!(
+        "See {noun} {} in {}",
+        and_list(&numbers),
+        paths::shown(&rules.path)
+    )
 }
 
 /// Counts the visible characters that the expected and the actual value start with in common.

@@ -13,6 +13,7 @@ use backlings_ui::{agenda, prompt};
 use backlings_workspace::{planning, rewind};
 
 use super::EffectRunner;
+use crate::keybindings::Action;
 use crate::session::{End, Event, Notice, Practice, Purpose, Reload};
 
 impl EffectRunner {
@@ -49,7 +50,7 @@ impl EffectRunner {
 
         let exercise = self.exercise(item);
         let text = agenda::queued(&exercise.name, exercise.minutes);
-        Ok(self.after_change(Notice::good(format!("{text} Press u to undo."))))
+        Ok(self.after_change(Notice::good(text).press(Action::Undo, "to undo")))
     }
 
     pub(super) fn resume_schedule(&mut self) -> anyhow::Result<Vec<Event>> {
@@ -58,7 +59,7 @@ impl EffectRunner {
 
         let text = agenda::resumed(last_day);
         Ok(self.after_change(match last_day {
-            Some(_) => Notice::good(format!("{text} Press u to undo.")),
+            Some(_) => Notice::good(text).press(Action::Undo, "to undo"),
             None => Notice::info(text),
         }))
     }

@@ -13,6 +13,7 @@ use backlings_workspace::setup::AutoOpen;
 use backlings_workspace::{answers, feedback, reading};
 
 use super::EffectRunner;
+use crate::keybindings::Action;
 use crate::session::{Event, Notice};
 use crate::threads::message::Message;
 
@@ -86,8 +87,8 @@ impl EffectRunner {
             }
             Ok(_) | Err(NoEditor::Unknown) => Some(Notice::warn(
                 "`--auto-open` needs an editor with its own window: use your editor's terminal or \
-                 `--edit-cmd`. For a terminal editor, press o.",
-            )),
+                 `--edit-cmd`.",
+            ).press(Action::Open, "for a terminal editor")),
             Err(error) => Some(self.no_editor(&position.path, &error)),
         };
         if warning.is_some() {

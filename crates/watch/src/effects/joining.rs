@@ -10,6 +10,7 @@ use backlings_workspace::reading::parts_with_solution;
 
 use super::EffectRunner;
 use super::undo::paragraph;
+use crate::keybindings::Action;
 use crate::session::{CodeOffers, Event, Notice, Outcome, Question, Reload, Source};
 
 impl EffectRunner {
@@ -55,12 +56,11 @@ impl EffectRunner {
 
         let dir = paths::shown(stage.code_dir());
         let name = &stage.name;
-        let mut sentences = vec![format!("{dir} now has the starting code for {name}.")];
+        let mut notice = Notice::good(format!("{dir} now has the starting code for {name}."));
         if offer.replaces_work {
-            sentences.extend(backup.moved_notes(&self.workspace));
-            sentences.push("Press u to undo.".into());
+            let exceptions = paragraph(&backup.moved_notes(&self.workspace));
+            notice = notice.press(Action::Undo, "to undo").and(&exceptions);
         }
-        let notice = Notice::good(paragraph(&sentences));
 
         let mut events = vec![Event::Replaced, Event::Notice(notice.clone())];
         if let Ok(Some(text)) = course.nearest_map(stage, offer.language) {

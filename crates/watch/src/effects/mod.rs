@@ -38,6 +38,7 @@ use jiff::Timestamp;
 
 use crate::exercise_list::ExerciseList;
 use crate::file_watcher::FileWatcher;
+use crate::keybindings::Action;
 use crate::options::Options;
 use crate::session::{CheckEvent, Effect, Event, Judged, Notice, Purpose, Reload};
 use crate::threads::background::{BackgroundTask, Shared};
@@ -446,7 +447,7 @@ impl EffectRunner {
 
     /// Opens an item's ticket if it is one and isn't open yet. Returns a notice about that, or the
     /// reason why run `id` can't start.
-    fn resume_ticket(&mut self, id: u64, item: usize) -> Result<Option<Notice>, String> {
+    fn resume_ticket(&mut self, id: u64, item: usize) -> Result<Option<Notice>, Notice> {
         // Only the first run can be one that the learner didn't ask for.
         let may_switch_ticket = self.may_switch_ticket;
         self.may_switch_ticket = true;
@@ -459,9 +460,10 @@ impl EffectRunner {
         if !may_switch_ticket && let Some(open) = ticket.in_the_way() {
             let name = &exercise.name;
             let dir = paths::shown(exercise.code_dir());
-            return Err(format!(
-                "{dir} still has {open}. Press r to put that aside, with your work, and open {name}."
-            ));
+            let purpose = format!("to put that aside, with your work, and open {name}");
+            return Err(
+                Notice::warn(format!("{dir} still has {open}.")).press(Action::Run, &purpose)
+            );
         }
 
         match ticket.resume(&self.store) {
@@ -472,7 +474,7 @@ impl EffectRunner {
             }
             Err(error) => {
                 log::info!("run {id} can't start: {error:#}");
-                Err(format!("{error:#}"))
+                Err(Notice::warn(format!("{error:#}")))
             }
         }
     }

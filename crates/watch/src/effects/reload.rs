@@ -11,6 +11,7 @@ use backlings_workspace::{Context, answers, planning};
 use super::mode::Mode;
 use super::{EffectRunner, interview, items};
 use crate::exercise_list::ExerciseList;
+use crate::keybindings::Action;
 use crate::options::WatchError;
 use crate::session::{Event, Listing, Notice, Reload};
 use crate::threads::worker::Worker;
@@ -178,7 +179,7 @@ impl EffectRunner {
         };
 
         let mut notices = Vec::new();
-        notices.extend(self.reload_notice(reason).map(Notice::info));
+        notices.extend(self.reload_notice(reason));
         let follows_sequence = !keeps_exercise && !is_interview;
         if follows_sequence {
             // The other terminal may not have replanned yet.
@@ -229,27 +230,31 @@ impl EffectRunner {
     }
 
     /// Says why the list has changed.
-    fn reload_notice(&self, reason: Reload) -> Option<String> {
-        let progress = self.store.progress();
-        let has_plan = progress.active_interview_plan(today()).is_some();
-        Some(match reason {
+    fn reload_notice(&self, reason: Reload) -> Option<Notice> {
+        let text = match reason {
             Reload::Place | Reload::Version | Reload::Practiced => return None,
             Reload::InterviewStarted if self.mode.mock().is_none() => return None,
-            Reload::InterviewStarted => "A mock interview was started in another terminal.".into(),
-            Reload::Language => "The language was changed in another terminal.".into(),
-            Reload::Sequence => "Your list of exercises was changed in another terminal.".into(),
-            Reload::Order if has_plan => {
-                "Your interview plan comes first. Tab switches between it and the project.".into()
-            }
-            Reload::Order => match first_project(self.exercise_list.course(), progress) {
-                Some(project) => format!(
-                    "The {project} project now comes first. Press Tab to go back to the roadmap's \
-                     order."
-                ),
-                None => {
-                    "You're back in the roadmap's order. Press Tab to put the project first.".into()
-                }
-            },
-        })
+            Reload::InterviewStarted => "A mock interview was started in another terminal.",
+            Reload::Language => "The language was changed in another terminal.",
+            Reload::Sequence => "Your list of exercises was changed in another terminal.",
+            Reload::Order => return Some(self.order_notice()),
+        };
+        Some(Notice::info(text))
+    }
+
+    fn order_notice(&self) -> Notice {
+        let progress = self.store.progress();
+        if progress.active_interview_plan(today()).is_some() {
+            return Notice::info(
+                "Your interview plan comes first. Tab switches between it and the project.",
+            );
+        }
+
+        match first_project(self.exercise_list.course(), progress) {
+            Some(project) => Notice::info(format!("The {project} project now comes first."))
+                .press(Action::Project, "to go back to the roadmap's order"),
+            None => Notice::info("You're back in the roadmap's order.")
+                .press(Action::Project, "to put the project first"),
+        }
     }
 }

@@ -27,6 +27,7 @@ use crate::effects::reload::{self, Reopen};
 use crate::effects::stage_check::StageChecks;
 use crate::effects::{EffectRunner, items};
 use crate::file_watcher::{Change, FileWatcher};
+use crate::keybindings::Action;
 use crate::options::{Options, Presentation, Summary, WatchError};
 use crate::session::{Effect, End, Event, Judged, Notice, Purpose, Reload, Session, Start, Tip};
 use crate::threads::background;
@@ -74,7 +75,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         listing,
         advance: options.settings.advance,
         has_editor: Editor::find(options.edit_command.as_deref()).is_ok(),
-        notice: rename_notice.or(options.notice.as_ref().map(Notice::info)),
+        notice: rename_notice.or_else(|| opening_notice(&options)),
         tips: Tip::ALL.into_iter().filter(is_unseen).collect(),
         style: Style::stdout(),
         size: Terminal::size(),
@@ -171,6 +172,14 @@ fn starting_point(options: &Options, last_exercise: Option<String>) -> (Mode, Op
             requested_exercise.or(last_exercise),
         ),
     }
+}
+
+fn opening_notice(options: &Options) -> Option<Notice> {
+    let notice = Notice::info(options.notice.as_ref()?);
+    Some(match options.interview {
+        Some(_) => notice.press(Action::Quit, "to leave or end it"),
+        None => notice,
+    })
 }
 
 /// The event loop and its state.
@@ -459,7 +468,8 @@ impl Watch {
     /// Types as much of the text as belongs in a text field, and ignores the rest.
     fn paste(&mut self, text: &str) {
         if !self.session.accepts_text(text) {
-            let notice = Notice::info("Pasted text was ignored. Press ? for the keys.");
+            let notice =
+                Notice::info("Pasted text was ignored.").press(Action::Help, "for the keys");
             return self.event(Event::Notice(notice));
         }
 

@@ -27,6 +27,8 @@ use backlings_judge::{Sources, Unreadable};
 use backlings_workspace::STATE;
 
 use crate::exercise_list::ExerciseList;
+use crate::keybindings::Action;
+use crate::notice::Notice;
 
 /// The interval between scans while file system events are working.
 const SCAN_INTERVAL: Duration = Duration::from_secs(1);
@@ -56,7 +58,7 @@ pub(super) enum Change {
     /// The named project was saved, but the current exercise isn't one of its stages.
     Project(String),
     /// The current exercise can't be read, for the given reason.
-    Unreadable(String),
+    Unreadable(Notice),
     /// The current exercise's tests or provided files were touched.
     TestsTouched,
     /// One of those files was deleted.
@@ -70,7 +72,7 @@ pub(super) enum Change {
 enum Known {
     Nothing,
     Hash(ContentHash),
-    Unreadable(String),
+    Unreadable(Notice),
 }
 
 /// What an event on one path means.
@@ -214,7 +216,7 @@ impl FileWatcher {
     }
 
     /// Reads the current exercise for judging. This content won't be reported as a save afterward.
-    pub(super) fn read(&mut self) -> Result<Sources, String> {
+    pub(super) fn read(&mut self) -> Result<Sources, Notice> {
         if let Some(sources) = self.unjudged_sources.take() {
             return Ok(sources);
         }
@@ -716,7 +718,7 @@ fn other_version_at(exercise: &Exercise, path: &[Cow<'_, str>]) -> Option<Langua
 }
 
 /// Describes why the exercise can't be read and how to fix it.
-fn describe(error: &Unreadable, root: &Path) -> String {
+fn describe(error: &Unreadable, root: &Path) -> Notice {
     let relative = |path: &Path| {
         path.strip_prefix(root)
             .unwrap_or(path)
@@ -725,25 +727,26 @@ fn describe(error: &Unreadable, root: &Path) -> String {
     };
     match error {
         Unreadable::Missing { path, exercise } => {
-            format!(
-                "{} is missing. Press x to restore the original. `backlings restore {exercise} --list` \
-                 lists any code that you had.",
-                relative(path)
-            )
+            let earlier_code =
+                format!("`backlings restore {exercise} --list` lists any code that you had.");
+            Notice::warn(format!("{} is missing.", relative(path)))
+                .press(Action::Reset, "to restore the original")
+                .and(&earlier_code)
         }
-        Unreadable::NotOpen { .. } => {
-            "This ticket is no longer open. Press r to open it again, with your work.".into()
-        }
-        Unreadable::NotAFile { path, .. } => {
-            format!(
-                "{} is not a file. Move it out of the way, then press x to restore the original.",
-                relative(path)
-            )
-        }
+        Unreadable::NotOpen { .. } => Notice::warn("This ticket is no longer open.")
+            .press(Action::Run, "to open it again, with your work"),
+        Unreadable::NotAFile { path, .. } => Notice::warn(format!(
+            "{} is not a file. Move it out of the way.",
+            relative(path)
+        ))
+        .press(Action::Reset, "to restore the original after that"),
         Unreadable::Io { path, source } if source.kind() == io::ErrorKind::PermissionDenied => {
-            format!("Can't read {}. Check its permissions.", relative(path))
+            Notice::warn(format!(
+                "Can't read {}. Check its permissions.",
+                relative(path)
+            ))
         }
-        other => other.to_string(),
+        other => Notice::warn(other.to_string()),
     }
 }
 

@@ -160,7 +160,7 @@ fn a_deleted_file_is_reported_missing_until_it_is_restored() {
     fs::remove_file(watched.path("a")).unwrap();
     let missing = "exercises/01_x/a/a.rs is missing. Press x to restore the original. \
                    `backlings restore a --list` lists any code that you had.";
-    assert_eq!(watched.next(), Change::Unreadable(missing.into()));
+    assert!(matches!(watched.next(), Change::Unreadable(why) if why.text == missing));
     watched.nothing_until_marker();
     write(&watched.path("a"), "// empty\n");
     assert_eq!(
@@ -175,7 +175,7 @@ fn a_directory_in_place_of_a_file_is_reported() {
     let mut watched = Watched::listening();
     fs::remove_file(watched.path("a")).unwrap();
     fs::create_dir(watched.path("a")).unwrap();
-    let Change::Unreadable(why) = watched.next() else {
+    let Change::Unreadable(Notice { text: why, .. }) = watched.next() else {
         panic!("a directory should be unreadable");
     };
     assert!(

@@ -7,7 +7,7 @@ use backlings_course::project::Stack;
 use backlings_progress::PartNumber;
 use backlings_workspace::reading::SolutionAccess;
 
-use super::{Chapter, CodeOffers, Judged};
+use super::{Chapter, CodeOffers, Judged, Notice};
 
 /// The state of the current exercise. Arriving at an exercise replaces all of it.
 #[derive(Clone, Debug, Default)]
@@ -18,7 +18,7 @@ pub(crate) struct Current {
     pub(crate) untouched: bool,
     /// Whether its run waits for a check that is using its project.
     pub(crate) is_postponed: bool,
-    pub(crate) read_error: Option<String>,
+    pub(crate) read_error: Option<Notice>,
     pub(crate) verdict: Option<Arc<Judged>>,
     /// A passing verdict that arrived while the previous exercise's pass screen was still open.
     pub(super) held: Option<Arc<Judged>>,

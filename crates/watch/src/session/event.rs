@@ -147,6 +147,8 @@ impl Item {
 pub struct Judged {
     /// The verdict.
     pub verdict: Verdict,
+    /// Whether one of the verdict's notes tells the learner to press a key.
+    pub names_key: bool,
     /// The sources that were judged.
     pub sources: Sources,
     /// The indices of the hints that are only about finished steps.
@@ -162,6 +164,7 @@ impl Judged {
     pub(crate) fn so_far(verdict: Verdict, sources: Sources) -> Self {
         Self {
             verdict,
+            names_key: false,
             sources,
             finished_hints: Vec::new(),
             after: String::new(),
@@ -186,7 +189,7 @@ pub enum Event {
     /// An exercise was added to the end of the list.
     Added(Box<Item>),
     /// The current exercise's files can't be read, for the given reason.
-    Unreadable(String),
+    Unreadable(Notice),
     /// A key was pressed.
     Key(Key),
     /// The current exercise's files are as it began.

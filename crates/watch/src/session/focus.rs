@@ -3,6 +3,7 @@
 use backlings_judge::{TestFilter, TestPlan, Verdict, VerdictKind};
 
 use super::{Effect, Notice, Session};
+use crate::keybindings::Action;
 
 impl Session {
     /// Returns the plan for the next run.
@@ -45,20 +46,20 @@ impl Session {
             self.notice = Some(Notice::info("There is no failing test to focus on."));
             return Vec::new();
         };
-        self.notice = Some(Notice::info(
-            "Only this test will run until it passes. Press f to run all tests again.",
-        ));
+        let notice = Notice::info("Only this test will run until it passes.");
+        self.notice = Some(notice.press(Action::Focus, "to run all tests again"));
         self.current.focus = Some(test);
         self.judge()
     }
 
     pub(super) fn toggle_output(&mut self) -> Vec<Effect> {
         self.show_output = !self.show_output;
-        self.notice = Some(Notice::info(if self.show_output {
-            "Showing the output of passing tests. Press d to hide it."
+        self.notice = Some(if self.show_output {
+            Notice::info("Showing the output of passing tests.")
+                .press(Action::ShowOutput, "to hide it")
         } else {
-            "Hiding the output of passing tests."
-        }));
+            Notice::info("Hiding the output of passing tests.")
+        });
         self.judge()
     }
 

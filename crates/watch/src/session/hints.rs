@@ -55,9 +55,8 @@ impl Session {
         } else if offered.is_empty() {
             self.notice = Some(Notice::info(NO_HINTS));
         } else {
-            self.notice = Some(Notice::info(
-                "That was the last hint. Press a to see them all.",
-            ));
+            let notice = Notice::info("That was the last hint.");
+            self.notice = Some(notice.press(Action::Everything, "to see them all"));
         }
         Vec::new()
     }

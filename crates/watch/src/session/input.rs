@@ -49,9 +49,8 @@ impl Session {
                 Some(action) => self.act(action),
                 None => {
                     let name = keybindings::name(key);
-                    self.notice = Some(Notice::info(format!(
-                        "{name} does nothing here. Press ? for help."
-                    )));
+                    let notice = Notice::info(format!("{name} does nothing here."));
+                    self.notice = Some(notice.press(Action::Help, "for help"));
                     Vec::new()
                 }
             },
@@ -271,9 +270,13 @@ impl Session {
             let mut notice = None;
             if !self.sequence.has_passed_own_tests(&item.name) {
                 let is_adjacent = resume_at.is_none() && next == self.current.item + 1;
-                let key = if is_adjacent { 'p' } else { 'l' };
-                let text = format!("{} stays pending. Press {key} to go back to it.", item.name);
-                notice = Some(Notice::info(text));
+                let way_back = if is_adjacent {
+                    Action::Previous
+                } else {
+                    Action::List
+                };
+                let pending = Notice::info(format!("{} stays pending.", item.name));
+                notice = Some(pending.press(way_back, "to go back to it"));
             }
 
             // Moving clears the notice, so it is set afterward.
@@ -283,12 +286,13 @@ impl Session {
         }
 
         let is_last = self.current.item + 1 == self.items.len();
-        let text = match self.pending_after(self.current.item) {
-            _ if !is_last => "The remaining stages need this one. Press l to choose any exercise.",
-            Some(_) => "This is the last exercise. Press l to see what's still pending.",
-            None => "This is the last exercise.",
-        };
-        self.notice = Some(Notice::info(text));
+        let last = Notice::info("This is the last exercise.");
+        self.notice = Some(match self.pending_after(self.current.item) {
+            _ if !is_last => Notice::info("The remaining stages need this one.")
+                .press(Action::List, "to choose any exercise"),
+            Some(_) => last.press(Action::List, "to see what's still pending"),
+            None => last,
+        });
         Vec::new()
     }
 

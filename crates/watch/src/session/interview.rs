@@ -144,9 +144,8 @@ impl Session {
                 self.overlay = Some(Overlay::Confirm(Question::UnlockHints))
             }
             _ if self.is_disabled(action) => {
-                self.notice = Some(Notice::info(
-                    "That isn't available during a mock interview. Press q to end the interview.",
-                ));
+                let notice = Notice::info("That isn't available during a mock interview.");
+                self.notice = Some(notice.press(Action::Quit, "to end the interview"));
             }
             _ => return false,
         }

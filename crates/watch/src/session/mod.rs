@@ -13,7 +13,6 @@ mod inspect;
 mod interview;
 mod layout;
 mod list;
-mod notice;
 mod opening;
 mod own_main;
 mod pager;
@@ -49,7 +48,6 @@ pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use layout::Layout;
 pub use list::{List, Picked, Show};
-pub use notice::{Notice, Outcome};
 pub(crate) use pager::unstyled;
 pub use pager::{Document, Pager, Search, Source};
 pub use reset::ResetSize;
@@ -58,6 +56,8 @@ pub use stage_check::CheckEvent;
 use stage_check::RunningCheck;
 pub use summary::Summary;
 pub use tips::Tip;
+
+pub use crate::notice::{Notice, Outcome};
 
 /// What the judge is doing.
 #[derive(Clone, Debug)]
@@ -86,6 +86,8 @@ pub(super) struct Pass {
     pub(super) item: usize,
     /// The verdict, without its warnings.
     pub(super) verdict: Verdict,
+    /// Whether one of the verdict's notes tells the learner to press a key.
+    pub(super) names_key: bool,
     /// The Markdown that says how to see its last part work.
     pub(super) how_to_try: Option<String>,
     /// What the code is built with, which its hints depend on.

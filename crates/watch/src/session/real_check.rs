@@ -3,6 +3,7 @@
 use backlings_ops::real_tools::Report;
 
 use super::{Notice, Overlay, Session, Source};
+use crate::keybindings::Action;
 
 impl Session {
     /// Opens the pager when a check starts, and fills it when the check finishes.
@@ -17,9 +18,8 @@ impl Session {
             self.open_pager(Source::RealCheck(report), title);
         } else {
             // Don't replace a list, a question or another text that the learner has opened since.
-            self.notice = Some(Notice::info(format!(
-                "The real tool has finished with {name}. Press e to run it again."
-            )));
+            let notice = Notice::info(format!("The real tool has finished with {name}."));
+            self.notice = Some(notice.press(Action::RealCheck, "to run it again"));
         }
     }
 }

@@ -4,6 +4,7 @@ use backlings_progress::PartNumber;
 use backlings_workspace::reading::SolutionAccess;
 
 use super::{Effect, Notice, Overlay, Question, Session};
+use crate::keybindings::Action;
 
 impl Session {
     /// Shows the solution to a completed exercise, or offers it in a review or once the hints have run out.
@@ -22,17 +23,22 @@ impl Session {
             return Vec::new();
         }
 
-        let text = match self.part_with_solution() {
-            Some(PartNumber { number, .. }) => format!(
-                "The solution to part {number} unlocks after its last hint. Press h for a hint."
-            ),
+        let part = self.part_with_solution();
+        let text = match part {
+            Some(PartNumber { number, .. }) => {
+                format!("The solution to part {number} unlocks after its last hint.")
+            }
             None => format!(
-                "The solution to {} unlocks when you pass, or after the last hint. Press h for a hint.{}",
-                self.items[item].name,
-                self.take_advice()
+                "The solution to {} unlocks when you pass, or after the last hint.",
+                self.items[item].name
             ),
         };
-        self.notice = Some(Notice::info(text));
+
+        let mut notice = Notice::info(text).press(Action::Hint, "for a hint");
+        if part.is_none() {
+            notice = notice.and(self.take_advice().trim_start());
+        }
+        self.notice = Some(notice);
         Vec::new()
     }
 

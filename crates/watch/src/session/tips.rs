@@ -4,6 +4,7 @@ use backlings_course::Runner;
 use backlings_judge::{OwnMain, VerdictKind};
 
 use super::{AgendaPanel, Effect, Notice, Session};
+use crate::keybindings::Action;
 
 /// After this many failed saves of one exercise, it helps to try an input of one's own.
 const SAVES_BEFORE_MAIN: usize = 2;
@@ -35,18 +36,24 @@ impl Tip {
         }
     }
 
-    fn text(self, runner: Runner) -> &'static str {
+    fn notice(self, runner: Runner) -> Notice {
         match self {
-            Self::Agenda => "Tip: press w to see your progress and what to practice today.",
-            Self::Editor => "Tip: press o to open your editor at the first error.",
-            Self::Focus => "Tip: press f to run only the first failing test until it passes.",
-            Self::Main => match runner {
+            Self::Agenda => Notice::tip(
+                Action::Agenda,
+                "to see your progress and what to practice today",
+            ),
+            Self::Editor => Notice::tip(Action::Open, "to open your editor at the first error"),
+            Self::Focus => Notice::tip(
+                Action::Focus,
+                "to run only the first failing test until it passes",
+            ),
+            Self::Main => Notice::info(match runner {
                 Runner::Rust => "Tip: add a `fn main()` to try your own input on every save.",
                 Runner::Go => "Tip: add a `func main()` to try your own input on every save.",
                 Runner::Python => {
                     "Tip: to try your own input, add an `if __name__ == \"__main__\":` block."
                 }
-            },
+            }),
         }
     }
 }
@@ -63,7 +70,7 @@ impl Session {
             && !self.is_hint_shown();
         let index = self.tips.iter().position(|&tip| self.is_useful(tip))?;
         let runner = self.current.verdict.as_ref().map(|it| it.verdict.runner);
-        let notice = Notice::info(self.tips[index].text(runner.unwrap_or_default()));
+        let notice = self.tips[index].notice(runner.unwrap_or_default());
         if !is_quiet || !self.layout.tip_fits(self, &notice) {
             return None;
         }

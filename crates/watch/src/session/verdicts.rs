@@ -11,6 +11,7 @@ use backlings_workspace::reading::SolutionAccess;
 use super::{
     AgendaPanel, Checked, Current, Effect, Judged, Notice, Overlay, Pass, Session, Source, Work,
 };
+use crate::keybindings::Action;
 
 /// The maximum number of exercises to list in a notice before adding "and N more".
 const MAX_NAMES: usize = 5;
@@ -68,9 +69,10 @@ impl Session {
     /// The notice doesn't say who changed the files, because a command or Git may have.
     pub(super) fn offer_switch(&mut self, saved: String) {
         let current = &self.item().name;
-        self.notice = Some(Notice::info(format!(
-            "{saved} has changed, but the current exercise is {current}. Press g to switch to {saved}."
-        )));
+        let notice = Notice::info(format!(
+            "{saved} has changed, but the current exercise is {current}."
+        ));
+        self.notice = Some(notice.press(Action::GoToSaved, &format!("to switch to {saved}")));
         self.current.elsewhere = Some(saved);
     }
 
@@ -83,7 +85,7 @@ impl Session {
             .map_or_else(Vec::new, |name| self.open_exercise(name))
     }
 
-    pub(super) fn unreadable(&mut self, why: String) -> Vec<Effect> {
+    pub(super) fn unreadable(&mut self, why: Notice) -> Vec<Effect> {
         self.show_verdict();
         self.current.verdict = None;
         self.current.passed_part = None;
@@ -276,6 +278,7 @@ impl Session {
         Pass {
             item,
             verdict,
+            names_key: judged.names_key,
             how_to_try: how_to_try.map(String::from),
             stack: self.current.details.stack,
             after: Afterword::parse(&judged.after),

@@ -416,6 +416,7 @@ pub(crate) fn explained(
     }
 
     Arc::new(Judged {
+        names_key: notes.iter().any(note::names_key),
         own_main: OwnMain::of(course, exercise, &sources),
         after,
         verdict,

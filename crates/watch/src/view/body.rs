@@ -5,13 +5,15 @@ use backlings_base::paths;
 use backlings_base::text::{self, count};
 use backlings_course::incident::RUNBOOK;
 use backlings_course::standard_names;
-use backlings_judge::{Failure, JudgeStep};
+use backlings_judge::{Failure, JudgeStep, Verdict};
 use backlings_study::note::Note;
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
+use super::key_row::{self, Rows};
 use super::status::status;
-use super::{hints, key_row, layout, notice, own_main, part_pass, pass, stage_check, task};
+use super::{hints, layout, notice, own_main, part_pass, pass, stage_check, task};
+use crate::keybindings::Action;
 use crate::session::{AgendaPanel, Notice, Overlay, Question, Session, Work};
 
 /// Fewer rows than these say too little to be shown above a hint.
@@ -25,7 +27,8 @@ pub(super) fn wanted_rows(session: &Session) -> usize {
     if (main == 0 && !session.is_hint_shown()) || session.debrief().is_some() {
         return 0;
     }
-    let warning = previous_stage_reminder(session).map_or(0, |lines| lines.len());
+    let warning =
+        previous_stage_reminder(session).map_or(0, |it| notice::full_width(session, &it).len());
     let output = own_main::lines(session, height).len();
     let below = super::agenda::lines(session, height).len() + bottom(session, height).len();
     main + warning + output + below
@@ -93,19 +96,20 @@ fn main_lines(session: &Session, rows: usize) -> Vec<String> {
     } else if session.is_at_start() && session.has_statement() {
         error_and_statement(session, rows)
     } else {
-        part_pass::lines(session, rows).unwrap_or_else(|| with_verdict(session, Vec::new(), rows))
+        part_pass::lines(session, rows)
+            .unwrap_or_else(|| with_verdict(session, Rows::default(), rows).lines)
     }
 }
 
 /// The tests can't run, but the learner can already read the statement.
 fn error_and_statement(session: &Session, rows: usize) -> Vec<String> {
-    let mut lines = with_verdict(session, Vec::new(), rows);
+    let mut above = with_verdict(session, Rows::default(), rows);
     if session.is_extra(session.item()) {
-        let way_back = "Press i for the whole task, or n to return to your roadmap.";
-        lines.extend(notice::full_width(session, &Notice::info(way_back)));
+        let purpose = "for the whole task, or n to return to your roadmap";
+        above.add(session, &Notice::info("").press(Action::Inspect, purpose));
     }
 
-    task::with_statement(session, lines, rows)
+    task::with_statement(session, above, rows)
 }
 
 /// Renders the bottom of the body: a confirmation prompt if there is one, and otherwise the hint,
@@ -207,34 +211,32 @@ fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
 }
 
 fn not_started(session: &Session, rows: usize) -> Vec<String> {
-    let mut offers = starting_code_offer(session)
-        .or_else(|| previous_stage_warning(session))
-        .unwrap_or_default();
-    offers.extend(patch_offer(session).unwrap_or_default());
-    task::opening(session, offers, rows)
+    let mut offers = Vec::new();
+    offers.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
+    offers.extend(patch_offer(session));
+    task::opening(session, &offers, rows)
 }
 
-fn starting_code_offer(session: &Session) -> Option<Vec<String>> {
+fn starting_code_offer(session: &Session) -> Option<Notice> {
     let note = Note::StartingCode(session.current.details.code_offers.start.clone()?);
-    Some(notice::full_width(session, &Notice::note(&note)))
+    Some(Notice::note(&note))
 }
 
-fn patch_offer(session: &Session) -> Option<Vec<String>> {
+fn patch_offer(session: &Session) -> Option<Notice> {
     let note = Note::Patch(session.current.details.code_offers.patch.clone()?);
-    Some(notice::full_width(session, &Notice::note(&note)))
+    Some(Notice::note(&note))
 }
 
 /// Says where the help is for an earlier part that fails.
-fn broken_part_remark(session: &Session) -> Option<Vec<String>> {
+fn broken_part_remark(session: &Session) -> Option<Notice> {
     if key_row::is_taken(session) {
         return None;
     }
 
     let broken = session.broken_part()?;
     let current = session.current_part()?;
-    let text =
-        format!("You are at part {current}. Press a for the rules and hints of part {broken}.");
-    Some(notice::full_width(session, &Notice::info(text)))
+    let purpose = format!("for the rules and hints of part {broken}");
+    Some(Notice::info(format!("You are at part {current}.")).press(Action::Everything, &purpose))
 }
 
 fn builds_on(previous: &str) -> String {
@@ -242,14 +244,13 @@ fn builds_on(previous: &str) -> String {
 }
 
 /// Like [`previous_stage_warning`], but short enough to stay above a failure, which it may explain.
-fn previous_stage_reminder(session: &Session) -> Option<Vec<String>> {
+fn previous_stage_reminder(session: &Session) -> Option<Notice> {
     let previous = session.sequence.blocked_by(&session.item().name)?;
-    let reminder = Notice::warn(builds_on(previous));
-    Some(notice::full_width(session, &reminder))
+    Some(Notice::warn(builds_on(previous)))
 }
 
-/// Renders a warning if the current item is a stage whose predecessor is pending.
-fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
+/// Returns a warning if the current item is a stage whose predecessor is pending.
+fn previous_stage_warning(session: &Session) -> Option<Notice> {
     let previous = session.sequence.blocked_by(&session.item().name)?;
     let mut warning = builds_on(previous);
     if let Some(command) = &session.current.details.code_offers.take_previous {
@@ -258,7 +259,7 @@ fn previous_stage_warning(session: &Session) -> Option<Vec<String>> {
              `backlings run {previous}` records the pass."
         );
     }
-    Some(notice::full_width(session, &Notice::warn(warning)))
+    Some(Notice::warn(warning))
 }
 
 /// Renders the instructions for an incident that hasn't been started, above its failing tests.
@@ -282,39 +283,51 @@ fn new_incident(session: &Session, rows: usize) -> Vec<String> {
 
     let mut lines = style.marked(Mark::Current, &invocation::message(&message), width);
     lines.push(String::new());
-    with_verdict(session, lines, rows)
+
+    let above = Rows {
+        lines,
+        names_key: true,
+    };
+    with_verdict(session, above, rows).lines
 }
 
 /// Fills the `rows` below the lines `above` with the status of the run, followed by its first failure
 /// or else the latest verdict.
-fn with_verdict(session: &Session, above: Vec<String>, rows: usize) -> Vec<String> {
+fn with_verdict(session: &Session, mut shown: Rows, rows: usize) -> Rows {
     let style = &session.style;
     let width = session.size.width;
-    let own_rows = rows.saturating_sub(above.len());
+    let own_rows = rows.saturating_sub(shown.lines.len());
 
     if let Work::Judging {
         step: Some(JudgeStep::Regressions { passed, .. } | JudgeStep::Soak { passed }),
         ..
     } = session.work
     {
-        return [above, own_tests_passed(session, passed, own_rows)].concat();
+        shown
+            .lines
+            .extend(own_tests_passed(session, passed, own_rows));
+        return shown;
     }
 
-    let is_idle = !session.is_busy();
-    let mut lines = [above, status_lines(session, own_rows)].concat();
+    shown.lines.extend(status_lines(session, own_rows));
     if let Some(read_error) = &session.current.read_error {
-        let read_error = sanitize::one_line(&invocation::message(read_error), &Style::plain());
-        lines.extend(style.marked(Mark::Failed, &read_error, width));
-        return lines;
+        let text = sanitize::one_line(&invocation::message(&read_error.text), &Style::plain());
+        shown.lines.extend(style.marked(Mark::Failed, &text, width));
+        shown.names_key |= read_error.names_key;
+        return shown;
     }
 
-    lines.extend(remark(session, own_rows).unwrap_or_default());
+    if let Some(remark) = remark(session, own_rows) {
+        shown.add(session, &remark);
+    }
 
-    let height = rows.saturating_sub(lines.len());
+    let height = rows.saturating_sub(shown.lines.len());
     if let Some(failure) = early_failure(session) {
-        lines.extend(verdict::failure(failure, width, height, style));
+        shown
+            .lines
+            .extend(verdict::failure(failure, width, height, style));
     } else if let Some(judged) = &session.current.verdict {
-        let more = if key_row::is_taken(session) || key_row::is_among(&lines) {
+        let more = if key_row::is_taken(session) || shown.names_key {
             ""
         } else {
             "press a to see everything"
@@ -324,24 +337,35 @@ fn with_verdict(session: &Session, above: Vec<String>, rows: usize) -> Vec<Strin
             height: Some(height),
             more,
         };
-        if is_idle {
-            lines.extend(verdict::lines(&judged.verdict, viewport, style));
-        } else {
-            // Dim the previous verdict so that it isn't mistaken for the result of this save.
-            let stale_lines = verdict::lines(&judged.verdict, viewport, &style.without_color());
-            for line in stale_lines {
-                lines.push(style.paint(Tone::Dim, line));
-            }
-        }
-    } else if !is_idle && session.has_statement() {
-        return task::with_statement(session, lines, rows);
+        shown
+            .lines
+            .extend(verdict_lines(session, &judged.verdict, viewport));
+    } else if session.is_busy() && session.has_statement() {
+        let lines = task::with_statement(session, shown, rows);
+        return Rows {
+            lines,
+            names_key: true,
+        };
     }
-    lines
+    shown
 }
 
-/// Renders the most important thing to know before reading the verdict, if there is one.
-fn remark(session: &Session, rows: usize) -> Option<Vec<String>> {
-    let fits = |remark: &Vec<String>| remark.len() + layout::failure_rows(session) <= rows;
+/// Renders a verdict. During a run, it is dimmed so that it isn't mistaken for the result of this save.
+fn verdict_lines(session: &Session, verdict: &Verdict, viewport: Viewport) -> Vec<String> {
+    let style = &session.style;
+    if !session.is_busy() {
+        return verdict::lines(verdict, viewport, style);
+    }
+
+    let stale_lines = verdict::lines(verdict, viewport, &style.without_color());
+    Vec::from_iter(stale_lines.iter().map(|line| style.paint(Tone::Dim, line)))
+}
+
+/// Returns the most important thing to know before reading the verdict, if there is one.
+fn remark(session: &Session, rows: usize) -> Option<Notice> {
+    let fits = |remark: &Notice| {
+        notice::full_width(session, remark).len() + layout::failure_rows(session) <= rows
+    };
 
     stage_check::remark(session)
         .filter(fits)

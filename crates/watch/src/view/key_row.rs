@@ -3,8 +3,22 @@
 use backlings_base::text;
 use backlings_ui::Tone;
 
-use super::layout;
-use crate::session::Session;
+use super::notice;
+use crate::session::{Notice, Session};
+
+/// The upper rows of the body. If one of them explains a key, nothing below them may.
+#[derive(Default)]
+pub(super) struct Rows {
+    pub(super) lines: Vec<String>,
+    pub(super) names_key: bool,
+}
+
+impl Rows {
+    pub(super) fn add(&mut self, session: &Session, notice: &Notice) {
+        self.lines.extend(notice::full_width(session, notice));
+        self.names_key |= notice.names_key;
+    }
+}
 
 /// Renders as many of the offers as fit in one sentence. Each is a key and its purpose, as in "y for
 /// the answer". The row gives way to a hint, a question or a notice that names its own keys.
@@ -20,11 +34,8 @@ pub(super) fn line(session: &Session, offers: &[String]) -> Option<String> {
 /// Whether something that the learner asked for, or must hear of, explains keys. The key bar then has
 /// the most useful of the offers.
 pub(super) fn is_taken(session: &Session) -> bool {
-    let notice = session.notice.as_ref();
-    let is_in_notice =
-        notice.is_some_and(|it| names_a_key(&it.text)) && layout::footer_notice(session).is_none();
-    let pass = session.passed.as_ref();
-    let is_in_pass = pass.is_some_and(|it| is_among(&it.verdict.notes));
+    let is_in_notice = session.notice.as_ref().is_some_and(|it| it.names_key);
+    let is_in_pass = session.passed.as_ref().is_some_and(|it| it.names_key);
 
     session.is_hint_shown()
         || session.overlay.is_some()
@@ -32,17 +43,6 @@ pub(super) fn is_taken(session: &Session) -> bool {
         || session.failed_check().is_some()
         || is_in_notice
         || is_in_pass
-}
-
-/// Whether these lines explain a key, so that nothing below them may.
-pub(super) fn is_among(lines: &[String]) -> bool {
-    names_a_key(&lines.join(" "))
-}
-
-/// This reads the wording, because notices and a verdict's notes arrive from many places as plain text. A
-/// flag beside each one could disagree with what it says.
-fn names_a_key(text: &str) -> bool {
-    text.contains("Press ") || text.contains(" press ")
 }
 
 /// Adds the first of an offer's `wordings` that fits.

@@ -3,6 +3,7 @@
 use backlings_judge::{Dependent, Frame, JudgeStep, Trace, TraceKind, Verdict, VerdictKind};
 use backlings_ui::Size;
 
+use crate::keybindings::Action;
 use crate::session::tests::{TestSession, broken, chapter, hash, verdict};
 use crate::session::{Details, Event, Kind, Notice, Stage};
 
@@ -15,7 +16,7 @@ pub(super) fn sizes() -> impl Iterator<Item = (usize, usize)> {
     [50, 72, 89, 130].into_iter().flat_map(heights)
 }
 
-fn session() -> TestSession {
+pub(super) fn session() -> TestSession {
     let mut play = TestSession::new(&[false, false]);
     for item in &mut play.session.items {
         item.path = PATH.into();
@@ -45,11 +46,11 @@ fn at_every_size(play: &mut TestSession, check: impl Fn(&str, &str)) {
     }
 }
 
-fn fail(play: &mut TestSession, verdict: Verdict) {
+pub(super) fn fail(play: &mut TestSession, verdict: Verdict) {
     play.judgement(Some(verdict), Some(hash("v")));
 }
 
-fn server_error() -> Verdict {
+pub(super) fn server_error() -> Verdict {
     let mut failed = verdict(VerdictKind::TestsFailed, "v");
     let failure = &mut failed.failures[0];
     failure.test = "an_article_can_be_created_and_read_back".into();
@@ -78,7 +79,11 @@ To reproduce it, in separate terminals:
     failed
 }
 
-fn warn(play: &mut TestSession) {
+fn way_back() -> Notice {
+    Notice::info("").press(Action::Previous, "to go back")
+}
+
+pub(super) fn warn(play: &mut TestSession) {
     let warning = Notice::warn("A long notice of many words. ".repeat(9));
     play.event(Event::Notice(warning));
 }
@@ -113,7 +118,7 @@ fn every_state_names_the_file_to_edit() {
             play.set_after("- A point.\n".repeat(40));
         },
         warn,
-        |play| drop(play.event(Event::Unreadable("the file is missing".into()))),
+        |play| drop(play.event(Event::Unreadable(Notice::warn("the file is missing")))),
     ];
 
     for state in states {
@@ -187,7 +192,7 @@ fn a_new_stage_keeps_its_status_and_the_key_for_its_instructions() {
     });
 }
 
-fn open_with_statement(play: &mut TestSession) {
+pub(super) fn open_with_statement(play: &mut TestSession) {
     play.event(Event::Details(Box::new(Details {
         statement: format!("Write `run`.\n\n{}", "1. A rule.\n".repeat(40)),
         ..Details::default()
@@ -214,12 +219,13 @@ fn at_most_one_row_of_the_body_explains_keys() {
         open_with_statement,
         |play| {
             fail(play, server_error());
-            play.event(Event::Notice(Notice::info("Press p to go back.")));
+            play.event(Event::Notice(way_back()));
         },
         |play| {
             let mut passed = verdict(VerdictKind::Passed, "v");
             passed.notes.push("Press e to use the real tool.".into());
             play.judgement(Some(passed), None);
+            play.session.passed.as_mut().unwrap().names_key = true;
         },
         |play| {
             open_with_statement(play);
@@ -227,7 +233,7 @@ fn at_most_one_row_of_the_body_explains_keys() {
         },
         |play| {
             open_with_statement(play);
-            play.event(Event::Notice(Notice::info("Press p to go back.")));
+            play.event(Event::Notice(way_back()));
         },
         |play| {
             play.judged(VerdictKind::Passed);
@@ -257,7 +263,7 @@ fn the_key_bar_offers_the_chapter_while_a_notice_explains_a_key() {
     open_with_statement(&mut play);
     assert!(!play.screen().contains("t chapter"), "{}", play.screen());
 
-    play.event(Event::Notice(Notice::info("Press p to go back.")));
+    play.event(Event::Notice(way_back()));
     let screen = play.screen();
     assert!(screen.contains("t chapter  i instructions"), "{screen}");
 }

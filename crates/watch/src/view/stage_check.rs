@@ -3,7 +3,8 @@
 use backlings_judge::Verdict;
 use backlings_ui::{Mark, Style, Tone, sanitize};
 
-use super::{layout, notice};
+use super::layout;
+use crate::keybindings::Action;
 use crate::session::{Notice, Session};
 
 /// Renders the one line about a check that has failed or is running.
@@ -56,16 +57,18 @@ pub(super) fn describe_failure(verdict: &Verdict, instruction: &str) -> String {
 }
 
 /// Explains why the current stage has no verdict, or why a failure may not be its own.
-pub(super) fn remark(session: &Session) -> Option<Vec<String>> {
+pub(super) fn remark(session: &Session) -> Option<Notice> {
     let is_waiting = session.sequence.is_waiting(&session.item().name);
-    let text = if is_waiting && session.current.is_postponed {
-        "This stage has passed its own tests, and is waiting for its check. Press n to go on."
+    if is_waiting && session.current.is_postponed {
+        let text = "This stage has passed its own tests, and is waiting for its check.";
+        Some(Notice::info(text).press(Action::Next, "to go on"))
     } else if session.current.is_postponed {
-        "This stage's tests run after the check below. Save or press r to run them now."
+        let text = "This stage's tests run after the check below, or when you save.";
+        Some(Notice::info(text).press(Action::Run, "to run them now"))
     } else if is_waiting {
-        "This stage has passed its own tests before, and is waiting for its check."
+        let text = "This stage has passed its own tests before, and is waiting for its check.";
+        Some(Notice::info(text))
     } else {
-        return None;
-    };
-    Some(notice::full_width(session, &Notice::info(text)))
+        None
+    }
 }

@@ -4,22 +4,25 @@ use backlings_base::text;
 use backlings_ui::markdown::{self, preview};
 use backlings_ui::{Mark, Tone, invocation};
 
+use super::key_row::{self, Rows};
 use super::status::status;
-use super::{key_row, notice};
 use crate::session::{Chapter, Kind, Notice, Session};
 
 /// Renders an exercise that hasn't been started. `offers` say how to get the code that it builds on.
-pub(super) fn opening(session: &Session, offers: Vec<String>, rows: usize) -> Vec<String> {
-    let mut lines = vec![headline(session)];
-    lines.extend(offers);
+pub(super) fn opening(session: &Session, offers: &[Notice], rows: usize) -> Vec<String> {
+    let mut above = Rows::default();
+    above.lines.push(headline(session));
+    for offer in offers {
+        above.add(session, offer);
+    }
 
     // In a Rust ticket, `cargo run` would start the ticket's service instead of backlings.
     if matches!(session.item().kind, Kind::Ticket) && invocation::is_cargo_run() {
         let remark = "Commands that start with `cargo run --` only work in the backlings clone.";
-        lines.extend(notice::full_width(session, &Notice::info(remark)));
+        above.add(session, &Notice::info(remark));
     }
 
-    with_statement(session, lines, rows)
+    with_statement(session, above, rows)
 }
 
 /// Renders one row, which also has the status of a run, so that the statement doesn't move.
@@ -70,9 +73,9 @@ fn remarks(session: &Session) -> Vec<String> {
 }
 
 /// Fills the `rows` below the lines `above` with the current task, and the keys for reading more.
-pub(super) fn with_statement(session: &Session, above: Vec<String>, rows: usize) -> Vec<String> {
-    let rows = rows.saturating_sub(above.len());
-    let has_key_row = rows > 0 && !key_row::is_taken(session) && !key_row::is_among(&above);
+pub(super) fn with_statement(session: &Session, above: Rows, rows: usize) -> Vec<String> {
+    let rows = rows.saturating_sub(above.lines.len());
+    let has_key_row = rows > 0 && !key_row::is_taken(session) && !above.names_key;
     let room = rows - usize::from(has_key_row);
 
     let text = task_text(session, room);
@@ -88,7 +91,7 @@ pub(super) fn with_statement(session: &Session, above: Vec<String>, rows: usize)
     if lines.len() < rows {
         lines.insert(0, String::new());
     }
-    [above, lines].concat()
+    [above.lines, lines].concat()
 }
 
 /// Returns the Markdown of the current part, or of the whole exercise if that has no text of its own.

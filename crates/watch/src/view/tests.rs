@@ -136,7 +136,7 @@ fn every_screen_fits_every_terminal() {
         |play| drop(play.keys("l/a")),
         |play| drop(play.keys("?")),
         |play| drop(play.keys("?/exercise")),
-        |play| drop(play.event(Event::Unreadable("the file is missing".into()))),
+        |play| drop(play.event(Event::Unreadable(Notice::warn("the file is missing")))),
         |play| {
             drop(play.event(Event::Notice(Notice::warn(
                 "a long notice of many words, ".repeat(9),

@@ -10,7 +10,10 @@ use backlings_ui::{Style, markdown, note, output, own_main, sanitize};
 
 use super::pass;
 use super::stage_check::describe_failure;
-use crate::session::{Judged, Pass, Session, Work};
+use crate::session::{Judged, Notice, Pass, Session, Work};
+
+/// Follows any message that names a key.
+const NO_KEYS: &str = "Keys only work in full-screen mode.";
 
 /// Remembers what has been printed.
 #[derive(Default)]
@@ -19,7 +22,7 @@ pub(crate) struct Transcript {
     exercise: (String, String),
     verdict: Option<Arc<Judged>>,
     main: Option<Arc<MainRun>>,
-    read_error: Option<String>,
+    read_error: Option<Notice>,
     /// The rules of the latest part.
     rules: String,
     /// The latest line about a stage's check.
@@ -61,7 +64,7 @@ impl Transcript {
 
         let is_new_error = update(&mut self.read_error, session.current.read_error.clone());
         if is_new_error && let Some(error) = &self.read_error {
-            lines.extend(message(error));
+            lines.extend(notice_lines(error));
         }
         lines.extend(self.new_result(session));
         lines.extend(self.new_main_output(session));
@@ -159,6 +162,9 @@ fn pass_lines(session: &Session, pass: &Pass) -> Vec<String> {
     let name = &session.items[pass.item].name;
 
     let mut lines = pass::verdict_lines(session, pass);
+    if pass.names_key {
+        lines.extend(message(NO_KEYS));
+    }
     if let Some(how_to_try) = &pass.how_to_try {
         lines.extend(prose(how_to_try, session));
     }
@@ -169,7 +175,7 @@ fn pass_lines(session: &Session, pass: &Pass) -> Vec<String> {
 
 fn notice(session: &Session) -> Vec<String> {
     match &session.notice {
-        Some(notice) => message(&notice.text),
+        Some(notice) => notice_lines(notice),
         None => Vec::new(),
     }
 }
@@ -212,16 +218,18 @@ fn result(session: &Session, judged: &Judged) -> Vec<String> {
         return message("Not started.");
     }
 
-    let mut verdict = judged.verdict.clone();
-    verdict.notes = verdict.notes.iter().map(|it| qualify_keys(it)).collect();
+    let verdict = &judged.verdict;
     let width = output::columns();
     let viewport = Viewport {
         width,
-        height: Some(verdict::scrolling_height(&verdict, width, output::rows())),
+        height: Some(verdict::scrolling_height(verdict, width, output::rows())),
         more: "use the run command with --all to see everything",
     };
 
-    let mut lines = verdict::lines(&verdict, viewport, &session.style);
+    let mut lines = verdict::lines(verdict, viewport, &session.style);
+    if judged.names_key {
+        lines.extend(message(NO_KEYS));
+    }
     if let Some(pass) = &session.passed
         && let Some(next) = pass.next
     {
@@ -238,9 +246,12 @@ fn prose(text: &str, session: &Session) -> Vec<String> {
 }
 
 fn message(text: &str) -> Vec<String> {
-    output::paragraph(&sanitize::one_line(&qualify_keys(text), &Style::plain()))
+    output::paragraph(&sanitize::one_line(text, &Style::plain()))
 }
 
-fn qualify_keys(text: &str) -> String {
-    text.replace("Press ", "In full-screen mode, press ")
+fn notice_lines(notice: &Notice) -> Vec<String> {
+    if notice.names_key {
+        return message(&format!("{} {NO_KEYS}", notice.text));
+    }
+    message(&notice.text)
 }

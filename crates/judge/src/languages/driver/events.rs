@@ -156,6 +156,7 @@ impl Report {
                     details: traceback,
                     stack: trace,
                     trace: None,
+                    rules: None,
                 };
                 on(JudgeStep::Failed(failure.clone()));
                 self.end(name, TestResult::Described(failure));

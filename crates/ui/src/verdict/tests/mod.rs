@@ -32,6 +32,7 @@ fn failure(name: &str) -> Failure {
         details: String::new(),
         stack: None,
         trace: None,
+        rules: None,
     }
 }
 

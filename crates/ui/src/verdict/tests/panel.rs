@@ -45,11 +45,14 @@ Log:      my print
           KeyError: 'username'
 To reproduce, run `backlings serve conduit_registration` and then:
 bash .backlings/replay/a_test.sh
-If the failure depends on earlier tests' data, start over and add --all.
-See rule 2 in README.md"#;
+If the failure depends on earlier tests' data, start over and add --all."#;
 
     let mut verdict = stage_failure("POST /api/users: expected status 422, got 500", details);
     verdict.remedy = Some(REMEDY.into());
+    verdict.failures[0].rules = Some(Box::new(backlings_judge::RuleReference {
+        numbers: vec![2],
+        path: "README.md".into(),
+    }));
     verdict.failures[0].trace = Some(Box::new(Trace {
         kind: TraceKind::Error,
         summary: "KeyError: 'username'".into(),

@@ -51,6 +51,7 @@ impl Case {
             details: it.details,
             stack: None,
             trace: None,
+            rules: None,
             output: it.output,
         };
         let mistake = |hint| KnownMistake {

@@ -82,6 +82,7 @@ fn failure() -> Failure {
         details: String::new(),
         stack: None,
         trace: None,
+        rules: None,
     }
 }
 
@@ -98,6 +99,7 @@ fn sources(code: &str) -> Sources {
 
 fn judged(verdict: Verdict) -> Arc<Judged> {
     Arc::new(Judged {
+        names_key: false,
         own_main: backlings_judge::OwnMain::Unsupported,
         verdict,
         sources: sources("v"),

@@ -84,9 +84,9 @@ fn a_missing_file_is_reported_and_reset_restores_it() {
     play.event(Event::Saved);
     let late = play.running();
     assert_eq!(
-        play.event(Event::Unreadable(
-            "a.rs is missing. Press x to restore the original.".into()
-        )),
+        play.event(Event::Unreadable(Notice::warn(
+            "a.rs is missing. Press x to restore the original."
+        ))),
         ["Cancel"]
     );
     assert!(
