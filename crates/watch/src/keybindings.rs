@@ -117,7 +117,7 @@ pub const MAIN: &[(&str, &[Binding])] = &[
         binding(&[Key::Char('x')], Action::Reset, "reset the exercise or the current part (asks first)"),
         binding(&[Key::Char('u')], Action::Undo, "undo the last reset, review, skip or switch of code"),
         binding(&[Key::Char('?')], Action::Help, "show this help"),
-        binding(&[Key::Char('q'), Key::Ctrl('c'), Key::Ctrl('d')], Action::Quit, "quit"),
+        binding(&[Key::Char('q'), Key::Ctrl('c'), Key::Ctrl('d')], Action::Quit, "quit (q and Esc first close a view such as this one)"),
     ]),
     ("Testing and debugging", &[
         binding(&[Key::Char('r')], Action::Run, "rerun the tests"),

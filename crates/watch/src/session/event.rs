@@ -88,6 +88,13 @@ impl Item {
         }
     }
 
+    /// Returns the path of one of the files that the learner edits, if it has this name.
+    pub fn file_named(&self, name: &str) -> Option<String> {
+        let (dir, _) = self.path.rsplit_once('/')?;
+        let is_file = self.files.iter().any(|file| file == name);
+        is_file.then(|| format!("{dir}/{name}"))
+    }
+
     /// Returns whether it has a dashboard instead of a statement.
     pub fn has_dashboard(&self) -> bool {
         matches!(self.kind, Kind::Incident)

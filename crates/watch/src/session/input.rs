@@ -26,9 +26,8 @@ impl Session {
             return effects;
         }
 
-        // A key dismisses the notice. But one in the footer may be cut off, so the details repeat it.
-        let keeps_notice =
-            action == Some(Action::Everything) && self.layout.is_notice_in_footer(self);
+        // A key dismisses the notice. But the details repeat one that may be cut off.
+        let keeps_notice = action == Some(Action::Everything) && self.layout.is_notice_cut(self);
         if !keeps_notice {
             self.notice = None;
         }
@@ -170,7 +169,7 @@ impl Session {
         // The agenda covers whatever the action would show.
         if self.agenda_panel == AgendaPanel::Requested && action != Action::Redraw {
             self.agenda_panel = AgendaPanel::Closed;
-            if matches!(action, Action::Agenda | Action::Continue) {
+            if matches!(action, Action::Agenda | Action::Continue | Action::Quit) {
                 return Vec::new();
             }
         }

@@ -25,6 +25,6 @@ pub trait Layout: Debug {
     /// Whether a tip fits below the verdict without shrinking the header or the footer.
     fn tip_fits(&self, session: &Session, tip: &Notice) -> bool;
 
-    /// Whether the session's notice has replaced the footer, where it may be cut off.
-    fn is_notice_in_footer(&self, session: &Session) -> bool;
+    /// Whether the session's notice may be cut off to leave room for the first failure.
+    fn is_notice_cut(&self, session: &Session) -> bool;
 }

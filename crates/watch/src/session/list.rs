@@ -149,7 +149,7 @@ impl List {
             'g' => return self.key(Key::Home, items, page),
             'G' => return self.key(Key::End, items, page),
             ' ' => return self.key(Key::PageDown, items, page),
-            'q' | 'l' => return Picked::Back,
+            'q' | 'Q' | 'l' => return Picked::Back,
             'x' => return self.chosen().map_or(Picked::Nothing, Picked::Reset),
             'u' => return Picked::Undo,
             '/' => self.typing = true,

@@ -37,9 +37,7 @@ impl Session {
         let parts = &self.current.verdict.as_ref()?.verdict.parts;
         let title = &parts.get(self.failing_part()? - 1)?.title;
 
-        let item = self.item();
-        let (dir, _) = item.path.rsplit_once('/')?;
-        item.files.contains(title).then(|| format!("{dir}/{title}"))
+        self.item().file_named(title)
     }
 
     /// Returns the last part whose tests the next run starts with. In an exercise that is done, all

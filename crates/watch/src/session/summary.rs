@@ -2,7 +2,7 @@
 
 use backlings_study::recap::Recap;
 
-use super::{Effect, Session};
+use super::{AgendaPanel, Effect, Session};
 use crate::keybindings::{self, Action, Key};
 
 /// A screen that covers the current exercise until the next key or save.
@@ -21,6 +21,11 @@ impl Session {
         self.summary.as_ref()
     }
 
+    /// Whether a summary or the agenda takes the place of the exercise, so that q closes it.
+    pub(crate) fn is_covered_by_report(&self) -> bool {
+        self.shown_summary().is_some() || self.agenda_panel == AgendaPanel::Requested
+    }
+
     /// Returns the number of the week that the pass on screen has ended.
     pub(crate) fn ended_week(&self) -> Option<u32> {
         match &self.summary {
@@ -29,13 +34,13 @@ impl Session {
         }
     }
 
-    /// Closes the summary. Unless the key only means "continue", it also has its usual action.
+    /// Closes the summary. Unless the key only means "continue" or "back", it also has its usual action.
     pub(super) fn leave_summary(&mut self, key: Key) -> Vec<Effect> {
         let action = keybindings::action(key);
         self.summary = None;
 
         match action {
-            Some(Action::Continue) | None => Vec::new(),
+            Some(Action::Continue | Action::Quit) | None => Vec::new(),
             Some(action) => self.act(action),
         }
     }

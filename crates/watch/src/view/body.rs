@@ -12,7 +12,7 @@ use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
 use super::key_row::{self, Rows};
 use super::status::status;
-use super::{hints, layout, notice, own_main, part_pass, pass, stage_check, task};
+use super::{file, hints, layout, notice, own_main, part_pass, pass, stage_check, task};
 use crate::keybindings::Action;
 use crate::session::{AgendaPanel, Notice, Overlay, Question, Session, Work};
 
@@ -123,16 +123,11 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
         return clip(style.marked(Mark::Attention, &question, width), rows);
     }
 
-    let mut notice_lines = Vec::new();
-    if let Some(notice) = &session.notice
-        && layout::footer_notice(session).is_none()
-    {
-        notice_lines.push(String::new());
-        notice_lines.extend(notice::full_width(session, notice));
-    }
+    let mut last_lines = Vec::from_iter(notice::outcome(session));
+    last_lines.extend(stage_check::line(session));
 
-    notice_lines.extend(notice::outcome(session));
-    notice_lines.extend(stage_check::line(session));
+    let room = rows.saturating_sub(last_lines.len());
+    let notice_lines = [notice_lines(session, room), last_lines].concat();
 
     // The learner asked for the hint, so it only yields to the notice.
     let hint_rows = rows.saturating_sub(notice_lines.len());
@@ -142,6 +137,19 @@ fn bottom(session: &Session, rows: usize) -> Vec<String> {
     }
 
     lines.extend(notice_lines);
+    clip(lines, rows)
+}
+
+fn notice_lines(session: &Session, rows: usize) -> Vec<String> {
+    let Some(notice) = &session.notice else {
+        return Vec::new();
+    };
+    if layout::is_notice_cut(session) {
+        let spare_rows = rows.saturating_sub(layout::failure_rows(session));
+        return notice::within(session, notice, spare_rows.max(1));
+    }
+
+    let lines = [vec![String::new()], notice::full_width(session, notice)].concat();
     clip(lines, rows)
 }
 
@@ -272,9 +280,10 @@ fn new_incident(session: &Session, rows: usize) -> Vec<String> {
         ""
     };
     let message = format!(
-        "You are on call. Press i for the dashboard{chapter}. The alert is in the file below, and \
+        "You are on call. Press i for the dashboard{chapter}. The alert is in the file {}, and \
          {RUNBOOK} is next to it. Mitigate before you debug: `backlings inspect {} --actions` lists \
          what you can do right now.",
+        file::direction(session),
         session.item().name
     );
 

@@ -3,10 +3,11 @@
 use std::time::Duration;
 
 use backlings_base::text;
-use backlings_ui::{Mark, Tone};
+use backlings_study::Completion;
+use backlings_ui::{Mark, Tone, bar};
 
-use super::file;
-use super::line::{justify, rule};
+use super::line::{GAP, justify, rule};
+use super::{file, layout};
 use crate::session::{Item, Session};
 
 /// An interview's clock changes color when this much time is left.
@@ -15,14 +16,14 @@ const LOW_ON_TIME: Duration = Duration::from_secs(5 * 60);
 /// A long title is cut to make room for the facts next to it, but never to less than this.
 const MIN_TITLE_WIDTH: usize = 12;
 
-/// In a lower terminal, a path's second row would cut off the first failure.
-const MIN_HEIGHT_FOR_LONG_PATH: usize = 11;
+/// The most columns that the progress bar and its numbers take next to the path.
+const SHORT_BAR_WIDTH: usize = 30;
 
-/// Renders the header. If it `names_file`, the path takes the place of the names.
-pub(super) fn lines(session: &Session, rows: usize, names_file: bool) -> Vec<String> {
+/// Renders the header. In the small frame, that is the path and the count, and the title if it gets a row.
+pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     let header = Header::of(session);
-    let mut lines = if names_file {
-        header.file_lines()
+    let mut lines = if layout::is_small(session) {
+        [header.path_lines(), vec![header.title_line()]].concat()
     } else if rows == 1 {
         vec![header.name_line()]
     } else {
@@ -33,9 +34,11 @@ pub(super) fn lines(session: &Session, rows: usize, names_file: bool) -> Vec<Str
     lines
 }
 
-/// Returns the height of a header that names the file.
-pub(super) fn file_rows(session: &Session) -> usize {
-    Header::of(session).file_lines().len()
+/// Returns the count if it goes next to the keys, because the small frame's path leaves no room for it.
+pub(super) fn displaced_count(session: &Session) -> Option<String> {
+    let header = Header::of(session);
+    let is_displaced = layout::is_small(session) && header.room_for_count().is_none();
+    is_displaced.then(|| header.count(0))
 }
 
 /// The exercise that the header describes, which is the one that just passed if there is one.
@@ -66,28 +69,57 @@ impl<'a> Header<'a> {
         }
     }
 
-    /// Renders the whole path and an interview's clock, or else the position if that fits too.
-    fn file_lines(&self) -> Vec<String> {
+    fn path_lines(&self) -> Vec<String> {
         let session = self.session;
-        let style = &session.style;
         let width = session.size.width;
 
-        let clock = self.clock();
-        let position = style.paint(Tone::Dim, self.position());
-        let fact = clock.as_ref().unwrap_or(&position);
-
         let mut lines = file::lines(session);
-        let path_end = lines.pop().unwrap_or_default();
-        let has_room_for_fact = text::width(&path_end) + "  ".len() + text::width(fact) <= width;
-        lines.push(justify(&path_end, fact, width, style));
-        if clock.is_some() && !has_room_for_fact {
-            lines.push(justify("", fact, width, style));
+        let Some(room) = self.room_for_count() else {
+            return lines;
+        };
+        let count = self.count(room);
+
+        let mut path_end = lines.pop().unwrap_or_default();
+        if file::space(session).is_shortened {
+            path_end = file::shortened(session, width.saturating_sub(room + GAP));
+        }
+        lines.push(justify(&path_end, &count, width, &session.style));
+        lines
+    }
+
+    /// Returns the columns next to the path, if the count will fit in them however far the learner gets.
+    fn room_for_count(&self) -> Option<usize> {
+        let total = self.session.sequence.completion().total;
+        let widest_count = self.clock().unwrap_or_else(|| format!("{total}/{total}"));
+        let needed = text::width(&widest_count);
+
+        let space = file::space(self.session);
+        if space.is_shortened {
+            return Some(needed);
+        }
+        let room = self
+            .session
+            .size
+            .width
+            .saturating_sub(space.last_width + GAP);
+        (room >= needed).then_some(room)
+    }
+
+    /// Renders an interview's clock, or else the steps that are done, with as much detail as fits in `room`.
+    fn count(&self, room: usize) -> String {
+        if let Some(clock) = self.clock() {
+            return clock;
         }
 
-        if lines.len() > 1 && session.size.height < MIN_HEIGHT_FOR_LONG_PATH {
-            return vec![file::link_beside(session, fact)];
+        let Completion { done, total } = self.session.sequence.completion();
+        let numbers = format!("{done}/{total}");
+        if text::width(&numbers) + " steps done".len() <= room {
+            bar::bar(done, total, room.min(SHORT_BAR_WIDTH), &self.session.style)
+        } else if text::width(&numbers) + " done".len() <= room {
+            numbers + " done"
+        } else {
+            numbers
         }
-        lines
     }
 
     fn name_line(&self) -> String {

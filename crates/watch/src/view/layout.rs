@@ -5,13 +5,17 @@ use std::ops::Range;
 use backlings_ui::{markdown, verdict};
 
 use super::pass::PASS_ROWS;
-use super::{file, header, hints, notice, pager_text};
+use super::{file, hints, notice, pager_text};
 use crate::session::{Layout, Notice, Pager, Session, Source, Work};
 
-/// The heights of the header and the footer, from the full size down. Each pair comes with the
-/// height of the smallest terminal that uses it.
-const MARGINS: [((usize, usize), usize); 4] =
-    [((3, 4), 18), ((2, 2), 11), ((1, 2), 10), ((1, 1), 5)];
+/// A lower terminal gets the small frame: the path and the count at the top, and the keys at the bottom.
+const MIN_HEIGHT_FOR_FULL_FRAME: usize = 20;
+const MIN_HEIGHT_FOR_TITLE: usize = 11;
+const MIN_HEIGHT_FOR_HEADER: usize = 5;
+const MIN_HEIGHT_FOR_KEYS: usize = 3;
+
+/// The rows of the full frame's header: the topic, the title and a rule.
+const FULL_HEADER_ROWS: usize = 3;
 
 /// The most rows that the status of a run takes above its first failure.
 const STATUS_ROWS: usize = 4;
@@ -51,30 +55,36 @@ impl Layout for ScreenLayout {
         above + failure_rows(session).max(PASS_ROWS) + tip + below <= session.size.height
     }
 
-    fn is_notice_in_footer(&self, session: &Session) -> bool {
-        footer_notice(session).is_some()
+    fn is_notice_cut(&self, session: &Session) -> bool {
+        is_notice_cut(session)
     }
 }
 
-/// Returns the heights of the header and the footer, which shrink to leave `body` rows between
-/// them if they can.
+pub(super) fn is_small(session: &Session) -> bool {
+    session.size.height < MIN_HEIGHT_FOR_FULL_FRAME
+}
+
+/// Returns the heights of the header and the footer. Titles and rules give way to a `body` that needs
+/// their rows, but the path, the count and the keys never move.
 pub(super) fn margins(session: &Session, body: usize) -> (usize, usize) {
     let height = session.size.height;
-    let path_rows = file::lines(session).len();
-    let mut margins = (0, usize::from(height >= 3));
-    for ((above, below), _) in MARGINS.into_iter().filter(|(_, min)| height >= *min) {
-        // The header has the path if the footer is only the key bar.
-        margins = match below {
-            1 => (header::file_rows(session), below),
-            _ => (above, below + path_rows - 1),
-        };
-
-        let (above, below) = margins;
-        if above + body + below <= height {
-            break;
-        }
+    if height < MIN_HEIGHT_FOR_HEADER {
+        return (0, usize::from(height >= MIN_HEIGHT_FOR_KEYS));
     }
-    margins
+
+    let path_rows = file::space(session).rows;
+    if is_small(session) {
+        let has_title = body == 0 && height >= MIN_HEIGHT_FOR_TITLE;
+        return (path_rows + usize::from(has_title), 1);
+    }
+
+    // The progress bar and the keys surround the path, and a rule may come above them.
+    let footer_rows = path_rows + 2;
+    if FULL_HEADER_ROWS + body + footer_rows < height {
+        (FULL_HEADER_ROWS, footer_rows + 1)
+    } else {
+        (1, footer_rows)
+    }
 }
 
 /// Returns the number of rows that the verdict needs to show its first error or failing test in
@@ -100,17 +110,14 @@ pub(super) fn failure_rows(session: &Session) -> usize {
     }
 }
 
-/// Returns the notice if it has to replace the footer so that it doesn't cut off the first
-/// failure. It stays in the body next to a hint or a prompt, which the learner asked for.
-pub(super) fn footer_notice(session: &Session) -> Option<&Notice> {
+/// Whether the notice only gets the rows that the first failure can spare, and at least one. It is whole
+/// next to a hint or a prompt, which the learner asked for.
+pub(super) fn is_notice_cut(session: &Session) -> bool {
     let is_covered =
         session.is_hint_shown() || session.overlay.is_some() || session.debrief().is_some();
-    if is_covered {
-        return None;
-    }
+    let is_too_long = |notice| failure_rows(session) > 0 && !notice_fits(session, notice);
 
-    let notice = session.notice.as_ref()?;
-    (failure_rows(session) > 0 && !notice_fits(session, notice)).then_some(notice)
+    !is_covered && session.notice.as_ref().is_some_and(is_too_long)
 }
 
 fn notice_fits(session: &Session, notice: &Notice) -> bool {

@@ -5,6 +5,9 @@ use backlings_ui::{Mark, Style, Tone};
 
 use crate::session::Session;
 
+/// The fewest columns between the two ends of a justified line.
+pub(super) const GAP: usize = 2;
+
 /// Renders as many keys as fit. The last two (help and quit) are never dropped.
 pub(super) fn fit_keys(mut shown: Vec<(String, &str)>, width: usize, style: &Style) -> String {
     while keys_width(&shown) > width && shown.len() > 2 {
@@ -35,7 +38,7 @@ pub(super) fn keys_width(keys: &[(String, &str)]) -> usize {
 /// Puts `left` and `right` at opposite ends of a line, dropping `right` if both don't fit.
 pub(super) fn justify(left: &str, right: &str, width: usize, style: &Style) -> String {
     let used = text::width(left) + text::width(right);
-    if used + 2 > width {
+    if used + GAP > width {
         return style.cut(left, width).into_owned();
     }
     format!("{left}{:1$}{right}", "", width - used)

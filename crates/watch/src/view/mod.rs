@@ -26,16 +26,13 @@ use std::borrow::Cow;
 
 use backlings_base::text;
 use backlings_study::Completion;
-use backlings_ui::{Mark, Tone, bar};
+use backlings_ui::{Tone, bar};
 
 use crate::keybindings::{self, Action, FOOTER};
-use crate::session::{Notice, Overlay, Question, Session};
+use crate::session::{Overlay, Question, Session};
 pub(crate) use layout::ScreenLayout;
-use line::{fit_keys, justify, keys_width, rule};
+use line::{GAP, fit_keys, justify, keys_width, rule};
 pub(crate) use transcript::Transcript;
-
-/// The width of the progress bar and its numbers when they share a row with the file's path.
-const SHORT_BAR_WIDTH: usize = 30;
 
 /// Returns the lines of the screen from top to bottom, clipped to the terminal size.
 pub fn frame(session: &Session) -> Vec<String> {
@@ -64,93 +61,47 @@ pub fn frame(session: &Session) -> Vec<String> {
 
 /// Renders the header, the body and the footer, which together fill the screen.
 fn main_frame(session: &Session) -> Vec<String> {
-    let height = session.size.height;
-    let (header_rows, footer) = if let Some(notice) = layout::footer_notice(session) {
-        // The notice may grow into any rows that the first failure doesn't need.
-        let (header_rows, footer_rows) = layout::margins(session, height);
-        let spare_rows = height.saturating_sub(header_rows + layout::failure_rows(session));
-        let notice_rows = spare_rows.max(footer_rows);
-        (header_rows, notice_footer(session, notice, notice_rows))
-    } else {
-        let (header_rows, footer_rows) = layout::margins(session, body::wanted_rows(session));
-        (header_rows, footer(session, footer_rows))
-    };
-    let body_rows = height - header_rows - footer.len();
+    let (header_rows, footer_rows) = layout::margins(session, body::wanted_rows(session));
+    let body_rows = session.size.height - header_rows - footer_rows;
 
-    // The file's path goes in the footer if that has a row for it, and otherwise in the header.
-    // After a pass, the header has to name the exercise that passed instead.
-    let is_path_in_footer = footer.len() > 1 && layout::footer_notice(session).is_none();
-    let is_path_in_header = !is_path_in_footer && session.passed.is_none();
-
-    let mut lines = header::lines(session, header_rows, is_path_in_header);
     let mut body = body::lines(session, body_rows);
     body.resize(body_rows, String::new());
-    lines.extend(body);
-    lines.extend(footer);
-    lines
+    [
+        header::lines(session, header_rows),
+        body,
+        footer(session, footer_rows),
+    ]
+    .concat()
 }
 
-/// Renders the keys and, if there are enough rows, the progress bar and the file's path.
+/// Renders the last `rows` of a rule, the progress bar, the file's path and the keys.
 fn footer(session: &Session, rows: usize) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
 
-    let keys = key_line(session);
     let Completion { done, total } = session.sequence.completion();
-    let progress = bar::bar(done, total, width, style);
-    let mut path = file::lines(session);
-    let path_end = path.pop().unwrap_or_default();
-    let polling = if session.watching.is_some() {
-        "polling"
-    } else {
-        ""
-    };
+    let mut lines = vec![rule(session), bar::bar(done, total, width, style)];
 
-    match rows {
-        0 => Vec::new(),
-        1 => vec![keys],
-        _ if rows == path.len() + 2 => {
-            // The bar shares its row with the path, and shrinks to just the numbers if it has to.
-            let beside_path = width.saturating_sub(text::width(&path_end) + 2);
-            let min_width = text::width(&format!("{done}/{total} steps done"));
-            let bar_width = beside_path.min(SHORT_BAR_WIDTH).max(min_width);
-            let short_bar = bar::bar(done, total, bar_width, style);
-            let last_rows = vec![justify(&path_end, &short_bar, width, style), keys];
-            [path, last_rows].concat()
+    lines.extend(file::lines(session));
+    if session.watching.is_some()
+        && let Some(path_end) = lines.last_mut()
+    {
+        *path_end = justify(path_end, &style.paint(Tone::Warn, "polling"), width, style);
+    }
+
+    lines.push(match header::displaced_count(session) {
+        Some(count) => {
+            let keys = key_line(session, width.saturating_sub(text::width(&count) + GAP));
+            justify(&keys, &count, width, style)
         }
-        _ => {
-            let polling = style.paint(Tone::Warn, polling);
-            let last_rows = vec![justify(&path_end, &polling, width, style), keys];
-            [vec![rule(session), progress], path, last_rows].concat()
-        }
-    }
-}
-
-/// Renders as much of a notice as fits in `rows`, and how to see the rest.
-fn notice_footer(session: &Session, notice: &Notice, rows: usize) -> Vec<String> {
-    let style = &session.style;
-    let width = session.size.width;
-
-    let whole = notice::lines(notice, width, style);
-    if whole.len() <= rows {
-        return whole;
-    }
-
-    let key = keybindings::key_name(Action::Everything);
-    let more = format!(" {} ({key} for more)", style.mark(Mark::Cut));
-    let room = width.saturating_sub(text::width(&more)).max(1);
-    let mut lines = notice::lines(notice, room, style);
-    lines.truncate(rows);
-    if let Some(last) = lines.last_mut() {
-        last.push_str(&style.paint(Tone::Dim, more));
-    }
-    lines
+        None => key_line(session, width),
+    });
+    lines.split_off(lines.len().saturating_sub(rows))
 }
 
 /// Renders the keys that answer an open question, or else the usual ones.
-fn key_line(session: &Session) -> String {
+fn key_line(session: &Session, width: usize) -> String {
     let style = &session.style;
-    let width = session.size.width;
 
     if let Some(keys) = prompt_keys(session) {
         let keys = keys.into_iter().map(|(key, label)| (key.into(), label));
@@ -161,6 +112,7 @@ fn key_line(session: &Session) -> String {
         .into_iter()
         .map(|key| match key {
             (Action::Hint, _) if session.passed.is_some() => (Action::Solution, "solution"),
+            (Action::Quit, _) if session.is_covered_by_report() => (Action::Quit, "back"),
             key => key,
         })
         .filter(|(action, _)| !session.is_disabled(*action))
@@ -261,6 +213,8 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
     Some(vec![("y", yes_label), ("any other key", "cancel")])
 }
 
+#[cfg(test)]
+mod frame_tests;
 #[cfg(test)]
 mod panel_tests;
 #[cfg(test)]

@@ -120,7 +120,7 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     let rows = session.page() - message.len();
     let mut lines = list_page(session, list, rows);
     if lines.is_empty() {
-        lines.push(style.paint(Tone::Dim, "No matches. Press Esc to clear the search."));
+        lines.push(style.paint(Tone::Dim, why_empty(list)));
     }
 
     lines.resize(rows, String::new());
@@ -148,6 +148,17 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
         ]
     };
     framed(session, title, lines, fit_keys(keys, width, style))
+}
+
+/// Names the search or the filter that leaves no rows, and the key that turns it off.
+fn why_empty(list: &List) -> &'static str {
+    match list.show {
+        _ if list.typing || !list.query.is_empty() => "No matches. Press Esc to clear the search.",
+        Show::All => "No exercises.",
+        Show::Done => "No completed exercises. Press d to show all.",
+        Show::Pending => "No pending exercises. Press p to show all.",
+        Show::Started => "No unfinished exercises. Press s to show all.",
+    }
 }
 
 /// Renders the question about a reset, or else its outcome and the notice. They take at most half of the

@@ -4,6 +4,7 @@ use backlings_base::text;
 use backlings_ui::markdown::{self, preview};
 use backlings_ui::{Mark, Tone, invocation};
 
+use super::file;
 use super::key_row::{self, Rows};
 use super::status::status;
 use crate::session::{Chapter, Kind, Notice, Session};
@@ -56,17 +57,21 @@ fn remarks(session: &Session) -> Vec<String> {
         .first()
         .map(|part| format!("Part 1 of {}: {}.", parts.len(), part.title));
 
+    let direction = file::direction(session);
+
     let mut remarks = Vec::new();
     match &item.kind {
-        Kind::Ticket => remarks.push("This ticket's code is in the Git repository below.".into()),
+        Kind::Ticket => remarks.push(format!(
+            "This ticket's code is in the Git repository {direction}."
+        )),
         Kind::Stage(stage) => remarks.push(match stage.number {
             Some(number) => format!("This is stage {number} of {}.", stage.total),
             None => "This is a side stage.".into(),
         }),
         Kind::Stub | Kind::Incident if session.is_done(item) => {
-            remarks.push("Solve it again in the file below.".into());
+            remarks.push(format!("Solve it again in the file {direction}."));
         }
-        Kind::Stub | Kind::Incident => remarks.push("Edit the file below.".into()),
+        Kind::Stub | Kind::Incident => remarks.push(format!("Edit the file {direction}.")),
     }
     remarks.push(first_part.unwrap_or_else(|| "The tests run every time you save.".into()));
     remarks
