@@ -38,6 +38,8 @@ fn the_path_the_count_and_the_keys_stay_in_their_rows() {
 
     for (width, height) in sizes().chain([(80, 24), (100, 30)]) {
         let mut play = session();
+        // After a pass, the full frame goes on to name the next exercise's file.
+        play.session.advance = height < 20;
         play.event(Event::Resized(Size::new(width, height)));
         open_with_statement(&mut play);
         let expected = frame_rows(&play.screen());

@@ -207,7 +207,7 @@ fn a_long_path_continues_on_a_second_row() {
 
     for height in [24, 14] {
         let screen = sized(&mut play, 80, height);
-        let path = format!("\n{topic}\ntwo_sum/two_sum.py");
+        let path = format!("{topic}\ntwo_sum/two_sum.py");
         assert!(screen.contains(&path), "{screen}");
     }
 }

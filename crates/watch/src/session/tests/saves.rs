@@ -115,6 +115,7 @@ fn a_reset_closes_the_hint() {
     play.judged(VerdictKind::TestsFailed);
     play.keys("hxy");
     play.event(Event::Replaced);
+    play.event(Event::Outcome(Outcome::undoable("Reset a.".into())));
     play.event(Event::Untouched);
     let screen = play.screen();
     assert!(screen.contains("Reset a."), "{screen}");
