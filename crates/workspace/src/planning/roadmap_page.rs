@@ -227,30 +227,19 @@ fn link(text: &str, path: &str) -> String {
     format!("[{}]({})", escape_markdown(text), path.replace(' ', "%20"))
 }
 
-/// Brings the index up to date if the progress has changed since it was written. That takes one small
-/// read otherwise. Returns a note if the learner's changes to it were saved.
-///
-/// # Errors
-/// Fails if the index is outdated and can't be written.
-pub fn refresh_index(
-    workspace: &Workspace,
-    course: &Course,
-    store: &Store,
-) -> anyhow::Result<Vec<String>> {
+/// Returns whether the progress is unchanged since the index was written.
+pub(crate) fn is_index_current(workspace: &Workspace, store: &Store) -> bool {
     let written_version = fs::read_to_string(workspace.state().join(VERSION_FILE));
-    if written_version.is_ok_and(|version| version == store.version()) {
-        return Ok(Vec::new());
-    }
-
-    log::debug!("{INDEX} is outdated, because the progress has changed");
-    write_index(workspace, course, store)
+    written_version.is_ok_and(|version| version == index_version(store))
 }
 
-/// Like [`refresh_index`], for when the course or its selected versions may have changed.
-///
-/// # Errors
-/// See [`refresh_index`].
-pub fn write_index(
+/// Includes the release, because an older one may have changed the roadmap without installing it.
+fn index_version(store: &Store) -> String {
+    format!("{} {}", env!("CARGO_PKG_VERSION"), store.version())
+}
+
+/// Brings the index up to date. Returns a note if the learner's changes to it were saved.
+pub(crate) fn write_index(
     workspace: &Workspace,
     course: &Course,
     store: &Store,
@@ -282,7 +271,7 @@ pub fn write_index(
         )?;
     }
 
-    write(&workspace.state().join(VERSION_FILE), store.version())?;
+    write(&workspace.state().join(VERSION_FILE), index_version(store))?;
     Ok(notes)
 }
 
