@@ -243,7 +243,12 @@ impl Today {
     }
 
     fn add_unfinished(&mut self, agenda: &Agenda, rows: usize) {
-        let names: Vec<_> = agenda.unfinished.iter().map(words::unfinished).collect();
+        // If they have to share rows, more names are worth more than their titles.
+        let has_own_rows = agenda.unfinished.len() <= rows;
+        let width = if has_own_rows { self.room() } else { 0 };
+
+        let name = |exercise| words::unfinished_within(exercise, width);
+        let names: Vec<_> = agenda.unfinished.iter().map(name).collect();
         let lines = list_in_rows(&names, self.room(), rows, &self.style);
 
         for (index, line) in lines.iter().enumerate() {
