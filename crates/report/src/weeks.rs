@@ -89,13 +89,14 @@ pub(crate) fn add_row(page: &mut Page, units: &[Unit<'_>], current: Option<u32>)
     let columns_per_week = page.width.saturating_sub(text::width(&line)) / weeks.len();
     let bar_width = columns_per_week.saturating_sub(1).min(BAR_WIDTH);
     let has_bars = style.draws_bars() && bar_width > 1;
+    let gap = if columns_per_week > 1 { " " } else { "" };
 
     for (number, steps) in weeks {
         let is_current = current == Some(number);
         line += &match (has_bars, is_current) {
             (true, true) => style.sign(Mark::Current) + &week_bar(steps, bar_width, style),
             (true, false) => format!(" {}", week_bar(steps, bar_width, style)),
-            (false, _) => format!(" {}", style.sign(mark(steps, is_current))),
+            (false, _) => format!("{gap}{}", style.sign(mark(steps, is_current))),
         };
     }
     page.lines.push(style.cut(&line, page.width).into_owned());
