@@ -428,16 +428,19 @@ impl Computer {
     }
 }
 
-/// Counts the steps that `ROADMAP.md` checks off. A stage's item stands for all of its parts, unless
-/// they are listed below it.
+/// Counts the steps that `ROADMAP.md` checks off. An item shows how many of its parts have passed,
+/// unless they are listed below it.
 fn checked_steps(index: &str) -> usize {
     let mut steps = 0;
     for item in index.split("\n- ") {
         if item.contains("\n  - ") {
             steps += item.matches("\n  - [x]").count();
-        } else if item.starts_with("[x]") {
+        } else if item.starts_with('[') {
             let parts = item.split(", ").find_map(|it| it.strip_suffix(" parts"));
-            steps += parts.map_or(1, |count| count.parse().unwrap());
+            steps += match parts.and_then(|credit| credit.split_once('/')) {
+                Some((passed, _)) => passed.parse().unwrap(),
+                None => usize::from(item.starts_with("[x]")),
+            };
         }
     }
     steps
