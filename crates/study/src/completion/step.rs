@@ -3,6 +3,9 @@
 use backlings_course::{Divisions, Exercise};
 use backlings_progress::{Progress, current_count};
 
+/// Replaces the titles of a practical problem's later parts, which would reveal their requirements.
+const SECRET_TITLE: &str = "New requirements";
+
 /// A piece of work that ends in a pass: an exercise, or one part of a long one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Step {
@@ -37,10 +40,12 @@ impl Step {
         }
 
         let steps = exercise.parts.iter().zip(1..).map(|(part, number)| {
+            let is_secret = exercise.is_practical() && number > 1;
+            let title = if is_secret { SECRET_TITLE } else { &part.title };
             let step_part = StepPart {
                 number,
                 total: exercise.parts.len(),
-                title: part.title.clone(),
+                title: title.into(),
                 divisions: exercise.divisions(),
             };
             step(Some(step_part), part.minutes.unwrap_or_default())
@@ -71,5 +76,22 @@ impl Step {
     pub(crate) fn is_among(&self, passed: usize) -> bool {
         let part = self.part.as_ref();
         part.is_some_and(|it| it.number <= passed && it.number < it.total)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_steps_of_a_practical_problem_do_not_reveal_its_later_parts() {
+        let problem = crate::fixture::course()
+            .exercise("practical_inventory")
+            .unwrap();
+        let titles = Vec::from_iter(Step::of(problem).iter().map(|step| step.title("")));
+
+        assert_eq!(titles.len(), problem.parts.len());
+        assert!(titles[0].contains(&problem.parts[0].title));
+        assert!(!titles[1].contains(&problem.parts[1].title));
     }
 }
