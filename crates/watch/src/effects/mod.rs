@@ -30,15 +30,15 @@ use backlings_study::interview::Help;
 use backlings_study::note::Audience;
 use backlings_study::{LearnerSpeed, activity, arrival_note, passed_parts};
 use backlings_ui::terminal::{Terminal, with_default_stop};
-use backlings_workspace::files::Saved;
 use backlings_workspace::judging::{self, Occasion};
 use backlings_workspace::projects::TicketRepository;
-use backlings_workspace::reading::record_tip;
+use backlings_workspace::reading::{record_solution_use, record_tip};
 use backlings_workspace::{WorkingCopy, Workspace, answers, feedback, git, rewind, setup};
 use jiff::Timestamp;
 
 use crate::exercise_list::ExerciseList;
 use crate::file_watcher::FileWatcher;
+use crate::keybindings::Action;
 use crate::options::Options;
 use crate::session::{CheckEvent, Effect, Event, Judged, Notice, Purpose, Reload};
 use crate::threads::background::{BackgroundTask, Shared};
@@ -155,7 +155,10 @@ impl EffectRunner {
             Effect::RecordHintUse(item) => {
                 self.update_problem(item, |problem| problem.help.extend([Help::Hint]))?;
             }
-            Effect::RecordSolutionUse(item) => self.log(item, Logged::Solution)?,
+            Effect::RecordSolutionUse(item) => {
+                let (copy, store) = self.editing(item);
+                record_solution_use(copy.exercise, None, store)?;
+            }
             Effect::RecordComplexity(item, answers) => {
                 self.update_problem(item, |problem| problem.complexity = Some(*answers))?;
             }
@@ -183,6 +186,7 @@ impl EffectRunner {
                 record_tip(&self.workspace, tip.name()).log_error("recording a tip");
             }
             Effect::CopyEdit(item) => return self.copy_edit(item),
+            Effect::PreviewReset(name) => events.extend(self.preview_reset(&name)),
             Effect::Reset(item, size) => return self.reset(item, size),
             Effect::ResetOther(name) => return self.reset_other(&name),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
@@ -257,9 +261,10 @@ impl EffectRunner {
         let (copy, store) = self.editing(item);
         let saved = feedback::copy_clone_edit(copy, store)?;
 
-        let backup = self.backup_note(&saved);
-        let text = format!("Copied. From now on, edit the workspace's file.{backup}");
-        Ok(self.after_replacement(vec![Event::Replaced(Notice::good(text))]))
+        let mut sentences = vec!["Copied. From now on, edit the workspace's file.".to_string()];
+        sentences.extend(saved.describe(&self.workspace));
+        let notice = Notice::good(undo::paragraph(&sentences));
+        Ok(self.after_replacement(vec![Event::Replaced, Event::Notice(notice)]))
     }
 
     fn log(&mut self, item: usize, event: Logged) -> Result<()> {
@@ -301,10 +306,11 @@ impl EffectRunner {
         };
         let copy = WorkingCopy::new(&self.workspace, course, exercise);
         let saved = rewind::review(copy, &mut self.store)?;
-        let text = format!("Reset {name} for review.{}", self.undo_note(&saved));
         self.files.ignore_writes_so_far();
-        let notice = Event::Notice(Notice::good(text));
-        Ok(vec![Event::ReviewStarted(name.into()), notice])
+
+        let mut events = vec![Event::ReviewStarted(name.into())];
+        events.extend(self.reset_report(name, format!("Reset {name} for review."), &saved));
+        Ok(events)
     }
 
     /// Picks up progress changes made by other processes.
@@ -441,7 +447,7 @@ impl EffectRunner {
 
     /// Opens an item's ticket if it is one and isn't open yet. Returns a notice about that, or the
     /// reason why run `id` can't start.
-    fn resume_ticket(&mut self, id: u64, item: usize) -> Result<Option<Notice>, String> {
+    fn resume_ticket(&mut self, id: u64, item: usize) -> Result<Option<Notice>, Notice> {
         // Only the first run can be one that the learner didn't ask for.
         let may_switch_ticket = self.may_switch_ticket;
         self.may_switch_ticket = true;
@@ -454,9 +460,10 @@ impl EffectRunner {
         if !may_switch_ticket && let Some(open) = ticket.in_the_way() {
             let name = &exercise.name;
             let dir = paths::shown(exercise.code_dir());
-            return Err(format!(
-                "{dir} still has {open}. Press r to put that aside, with your work, and open {name}."
-            ));
+            let purpose = format!("to put that aside, with your work, and open {name}");
+            return Err(
+                Notice::warn(format!("{dir} still has {open}.")).press(Action::Run, &purpose)
+            );
         }
 
         match ticket.resume(&self.store) {
@@ -467,7 +474,7 @@ impl EffectRunner {
             }
             Err(error) => {
                 log::info!("run {id} can't start: {error:#}");
-                Err(format!("{error:#}"))
+                Err(Notice::warn(format!("{error:#}")))
             }
         }
     }
@@ -522,22 +529,6 @@ impl EffectRunner {
             events.push(Event::Notice(Notice::warn(recorded.warnings.join("; "))));
         }
         events
-    }
-
-    /// Says where replaced code was saved.
-    pub(super) fn backup_note(&self, saved: &Saved) -> String {
-        let moved: String = saved
-            .moved_notes(&self.workspace)
-            .into_iter()
-            .map(|note| format!(" {}.", note.trim_end_matches('.')))
-            .collect();
-        let Some(path) = &saved.path else {
-            return moved;
-        };
-        format!(
-            " The replaced code is saved in {}.{moved}",
-            self.workspace.display_path(path)
-        )
     }
 
     fn notices(&mut self) -> impl Iterator<Item = Event> + use<> {

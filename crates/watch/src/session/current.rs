@@ -5,8 +5,9 @@ use std::sync::Arc;
 use backlings_course::Parts;
 use backlings_course::project::Stack;
 use backlings_progress::PartNumber;
+use backlings_workspace::reading::SolutionAccess;
 
-use super::{Chapter, CodeOffers, Judged};
+use super::{Chapter, CodeOffers, Judged, Notice};
 
 /// The state of the current exercise. Arriving at an exercise replaces all of it.
 #[derive(Clone, Debug, Default)]
@@ -17,7 +18,7 @@ pub(crate) struct Current {
     pub(crate) untouched: bool,
     /// Whether its run waits for a check that is using its project.
     pub(crate) is_postponed: bool,
-    pub(crate) read_error: Option<String>,
+    pub(crate) read_error: Option<Notice>,
     pub(crate) verdict: Option<Arc<Judged>>,
     /// A passing verdict that arrived while the previous exercise's pass screen was still open.
     pub(super) held: Option<Arc<Judged>>,
@@ -61,6 +62,7 @@ pub struct Details {
     pub builds_on_reading: bool,
     /// Whether the exercise is under review.
     pub in_review: bool,
+    pub solution_access: SolutionAccess,
     /// The course's code that the learner can get for it.
     pub code_offers: CodeOffers,
     /// The file to begin a stage in, if that is known.

@@ -13,6 +13,7 @@ use backlings_study::agenda::Agenda;
 use backlings_study::interview::ComplexityAnswers;
 use backlings_ui::Size;
 use backlings_workspace::judging::Occasion;
+use backlings_workspace::rewind::ResetPreview;
 
 use super::{CheckEvent, Notice};
 use crate::keybindings::Key;
@@ -87,6 +88,13 @@ impl Item {
         }
     }
 
+    /// Returns the path of one of the files that the learner edits, if it has this name.
+    pub fn file_named(&self, name: &str) -> Option<String> {
+        let (dir, _) = self.path.rsplit_once('/')?;
+        let is_file = self.files.iter().any(|file| file == name);
+        is_file.then(|| format!("{dir}/{name}"))
+    }
+
     /// Returns whether it has a dashboard instead of a statement.
     pub fn has_dashboard(&self) -> bool {
         matches!(self.kind, Kind::Incident)
@@ -146,6 +154,8 @@ impl Item {
 pub struct Judged {
     /// The verdict.
     pub verdict: Verdict,
+    /// Whether one of the verdict's notes tells the learner to press a key.
+    pub names_key: bool,
     /// The sources that were judged.
     pub sources: Sources,
     /// The indices of the hints that are only about finished steps.
@@ -161,6 +171,7 @@ impl Judged {
     pub(crate) fn so_far(verdict: Verdict, sources: Sources) -> Self {
         Self {
             verdict,
+            names_key: false,
             sources,
             finished_hints: Vec::new(),
             after: String::new(),
@@ -185,7 +196,7 @@ pub enum Event {
     /// An exercise was added to the end of the list.
     Added(Box<Item>),
     /// The current exercise's files can't be read, for the given reason.
-    Unreadable(String),
+    Unreadable(Notice),
     /// A key was pressed.
     Key(Key),
     /// The current exercise's files are as it began.
@@ -240,8 +251,12 @@ pub enum Event {
     MainRan(usize, Arc<MainRun>),
     /// The stored progress changed. Contains the same steps with the latest passes.
     Sequence(Box<Sequence>),
+    /// The reset that the learner has asked for would do this.
+    ResetPreviewed(ResetPreview),
     /// A reset or an undo replaced the current exercise's files.
-    Replaced(Notice),
+    Replaced,
+    /// A reset or an undo has finished.
+    Outcome(super::Outcome),
     /// A notice to show once no other notice is on screen.
     DeferredNotice(Notice),
     /// The watcher fell back to polling, with an explanation.
@@ -370,7 +385,7 @@ pub enum Effect {
     RecordTip(super::Tip),
     /// Record in the mock interview that this item's hints were used.
     RecordHintUse(usize),
-    /// Record that this item's solution was shown before a pass.
+    /// Record that this item's solution was shown, if that counts as help.
     RecordSolutionUse(usize),
     /// Record in the mock interview the answers about this item's complexity.
     RecordComplexity(usize, Box<ComplexityAnswers>),
@@ -380,6 +395,8 @@ pub enum Effect {
     RunMain(usize, Arc<Judged>),
     /// Copy the clone's edit of this item into the workspace.
     CopyEdit(usize),
+    /// Work out what a reset of the named exercise would remove.
+    PreviewReset(String),
     /// Reset this item.
     Reset(usize, super::ResetSize),
     /// Reset the named exercise, which isn't the current one.

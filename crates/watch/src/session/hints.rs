@@ -3,6 +3,7 @@
 use backlings_course::hints;
 use backlings_diagnosis::hint_for_error;
 use backlings_workspace::feedback;
+use backlings_workspace::reading::SolutionAccess;
 
 use super::{Effect, Notice, Overlay, Question, Session, Source};
 use crate::keybindings::Action;
@@ -54,9 +55,8 @@ impl Session {
         } else if offered.is_empty() {
             self.notice = Some(Notice::info(NO_HINTS));
         } else {
-            self.notice = Some(Notice::info(
-                "That was the last hint. Press a to see them all.",
-            ));
+            let notice = Notice::info("That was the last hint.");
+            self.notice = Some(notice.press(Action::Everything, "to see them all"));
         }
         Vec::new()
     }
@@ -121,6 +121,7 @@ impl Session {
 
     pub(crate) fn offers_solution(&self) -> bool {
         let next = feedback::next_hint(&self.offered_hints(), &self.current.hints, &[]);
-        next.is_none() && !self.is_disabled(Action::Solution) && !self.is_done(self.item())
+        let counts_as_help = self.current.details.solution_access != SolutionAccess::Free;
+        next.is_none() && !self.is_disabled(Action::Solution) && counts_as_help
     }
 }

@@ -26,12 +26,12 @@ impl Session {
             return effects;
         }
 
-        // A key dismisses the notice. But one in the footer may be cut off, so the details repeat it.
-        let keeps_notice =
-            action == Some(Action::Everything) && self.layout.is_notice_in_footer(self);
+        // A key dismisses the notice. But the details repeat one that may be cut off.
+        let keeps_notice = action == Some(Action::Everything) && self.layout.is_notice_cut(self);
         if !keeps_notice {
             self.notice = None;
         }
+        self.outcome = None;
 
         // An overlay's handler puts it back if it stays open.
         let overlay = self.overlay.take();
@@ -48,9 +48,8 @@ impl Session {
                 Some(action) => self.act(action),
                 None => {
                     let name = keybindings::name(key);
-                    self.notice = Some(Notice::info(format!(
-                        "{name} does nothing here. Press ? for help."
-                    )));
+                    let notice = Notice::info(format!("{name} does nothing here."));
+                    self.notice = Some(notice.press(Action::Help, "for help"));
                     Vec::new()
                 }
             },
@@ -74,18 +73,18 @@ impl Session {
     }
 
     fn list_key(&mut self, mut list: List, key: Key) -> Vec<Effect> {
-        if let Some(index) = list.to_reset.take() {
+        if let Some((index, _)) = list.to_reset.take() {
             self.overlay = Some(Overlay::List(list));
             return self.answer_list_reset(index, key);
         }
 
         match list.key(key, &self.searchable(), self.page()) {
             Picked::Reset(index) => {
+                self.overlay = Some(Overlay::List(list));
                 let was_rejected = self.intercept_in_interview(Action::Reset);
                 if !was_rejected {
-                    list.to_reset = Some(index);
+                    return vec![Effect::PreviewReset(self.listed(index).name.clone())];
                 }
-                self.overlay = Some(Overlay::List(list));
             }
             Picked::Undo => return self.act(Action::Undo),
             Picked::Nothing => self.overlay = Some(Overlay::List(list)),
@@ -123,7 +122,7 @@ impl Session {
     fn answer(&mut self, question: &Question, key: Key) -> Vec<Effect> {
         let is_yes = matches!(key, Key::Char('y' | 'Y'));
         match question {
-            Question::Reset => self.answer_reset(key),
+            Question::Reset(preview) => self.answer_reset(preview, key),
             Question::Leave if matches!(key, Key::Char('q' | 'Q')) => vec![Effect::Quit(End::Quit)],
             _ if !is_yes => {
                 self.decline(question);
@@ -152,7 +151,7 @@ impl Session {
             | Question::SkipAhead(_)
             | Question::CopyEdit(_) => "Nothing was replaced.",
             Question::Review(_) => "Review canceled.",
-            Question::Reset
+            Question::Reset(_)
             | Question::Mock(_)
             | Question::Leave
             | Question::UnlockHints
@@ -170,7 +169,7 @@ impl Session {
         // The agenda covers whatever the action would show.
         if self.agenda_panel == AgendaPanel::Requested && action != Action::Redraw {
             self.agenda_panel = AgendaPanel::Closed;
-            if matches!(action, Action::Agenda | Action::Continue) {
+            if matches!(action, Action::Agenda | Action::Continue | Action::Quit) {
                 return Vec::new();
             }
         }
@@ -192,7 +191,7 @@ impl Session {
             Action::Solution => effects.extend(self.solution()),
             Action::RealCheck => effects.push(Effect::RealCheck(self.shown_item())),
             Action::Inspect => effects.extend(self.inspect()),
-            Action::Reset => self.overlay = Some(Overlay::Confirm(Question::Reset)),
+            Action::Reset => effects.push(Effect::PreviewReset(self.item().name.clone())),
             Action::Join => effects.push(self.take_offered_code()),
             Action::Agenda => effects.push(Effect::LoadAgenda(Purpose::Show)),
             Action::Review => effects.push(Effect::LoadAgenda(Purpose::Review)),
@@ -270,9 +269,13 @@ impl Session {
             let mut notice = None;
             if !self.sequence.has_passed_own_tests(&item.name) {
                 let is_adjacent = resume_at.is_none() && next == self.current.item + 1;
-                let key = if is_adjacent { 'p' } else { 'l' };
-                let text = format!("{} stays pending. Press {key} to go back to it.", item.name);
-                notice = Some(Notice::info(text));
+                let way_back = if is_adjacent {
+                    Action::Previous
+                } else {
+                    Action::List
+                };
+                let pending = Notice::info(format!("{} stays pending.", item.name));
+                notice = Some(pending.press(way_back, "to go back to it"));
             }
 
             // Moving clears the notice, so it is set afterward.
@@ -282,12 +285,13 @@ impl Session {
         }
 
         let is_last = self.current.item + 1 == self.items.len();
-        let text = match self.pending_after(self.current.item) {
-            _ if !is_last => "The remaining stages need this one. Press l to choose any exercise.",
-            Some(_) => "This is the last exercise. Press l to see what's still pending.",
-            None => "This is the last exercise.",
-        };
-        self.notice = Some(Notice::info(text));
+        let last = Notice::info("This is the last exercise.");
+        self.notice = Some(match self.pending_after(self.current.item) {
+            _ if !is_last => Notice::info("The remaining stages need this one.")
+                .press(Action::List, "to choose any exercise"),
+            Some(_) => last.press(Action::List, "to see what's still pending"),
+            None => last,
+        });
         Vec::new()
     }
 

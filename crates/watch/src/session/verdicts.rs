@@ -6,10 +6,12 @@ use backlings_base::text::count;
 use backlings_course::{Afterword, ContentHash};
 use backlings_judge::{JudgeStep, TestPlan, VerdictKind};
 use backlings_workspace::judging::Occasion;
+use backlings_workspace::reading::SolutionAccess;
 
 use super::{
     AgendaPanel, Checked, Current, Effect, Judged, Notice, Overlay, Pass, Session, Source, Work,
 };
+use crate::keybindings::Action;
 
 /// The maximum number of exercises to list in a notice before adding "and N more".
 const MAX_NAMES: usize = 5;
@@ -56,6 +58,7 @@ impl Session {
 
     /// Switches to an item that was just saved.
     pub(super) fn follow_save(&mut self, item: usize) -> Vec<Effect> {
+        self.outcome = None;
         self.arrive(Current {
             item,
             has_new_save: true,
@@ -66,9 +69,10 @@ impl Session {
     /// The notice doesn't say who changed the files, because a command or Git may have.
     pub(super) fn offer_switch(&mut self, saved: String) {
         let current = &self.item().name;
-        self.notice = Some(Notice::info(format!(
-            "{saved} has changed, but the current exercise is {current}. Press g to switch to {saved}."
-        )));
+        let notice = Notice::info(format!(
+            "{saved} has changed, but the current exercise is {current}."
+        ));
+        self.notice = Some(notice.press(Action::GoToSaved, &format!("to switch to {saved}")));
         self.current.elsewhere = Some(saved);
     }
 
@@ -81,7 +85,7 @@ impl Session {
             .map_or_else(Vec::new, |name| self.open_exercise(name))
     }
 
-    pub(super) fn unreadable(&mut self, why: String) -> Vec<Effect> {
+    pub(super) fn unreadable(&mut self, why: Notice) -> Vec<Effect> {
         self.show_verdict();
         self.current.verdict = None;
         self.current.passed_part = None;
@@ -225,6 +229,7 @@ impl Session {
         };
 
         self.current.details.in_review = false;
+        self.current.details.solution_access = SolutionAccess::Free;
         self.current.passed_part = None;
         if self.interview.is_some() {
             // The debrief replaces the pass screen, whose explanation would reveal the complexity.
@@ -273,6 +278,7 @@ impl Session {
         Pass {
             item,
             verdict,
+            names_key: judged.names_key,
             how_to_try: how_to_try.map(String::from),
             stack: self.current.details.stack,
             after: Afterword::parse(&judged.after),

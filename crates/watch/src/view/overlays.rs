@@ -1,6 +1,7 @@
 //! Renders the overlays: the pager and the exercise list.
 
 use backlings_base::text;
+use backlings_study::PassedParts;
 use backlings_ui::{Mark, Style, Tone, sanitize};
 
 use super::line::{fit_keys, justify};
@@ -119,7 +120,7 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     let rows = session.page() - message.len();
     let mut lines = list_page(session, list, rows);
     if lines.is_empty() {
-        lines.push(style.paint(Tone::Dim, "No matches. Press Esc to clear the search."));
+        lines.push(style.paint(Tone::Dim, why_empty(list)));
     }
 
     lines.resize(rows, String::new());
@@ -149,16 +150,29 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     framed(session, title, lines, fit_keys(keys, width, style))
 }
 
-/// Renders the question about a reset, or else the notice. It takes at most half of the page.
+/// Names the search or the filter that leaves no rows, and the key that turns it off.
+fn why_empty(list: &List) -> &'static str {
+    match list.show {
+        _ if list.typing || !list.query.is_empty() => "No matches. Press Esc to clear the search.",
+        Show::All => "No exercises.",
+        Show::Done => "No completed exercises. Press d to show all.",
+        Show::Pending => "No pending exercises. Press p to show all.",
+        Show::Started => "No unfinished exercises. Press s to show all.",
+    }
+}
+
+/// Renders the question about a reset, or else its outcome and the notice. They take at most half of the
+/// page.
 fn list_message(session: &Session, list: &List) -> Vec<String> {
     let question = list
         .to_reset
-        .map(|index| Notice::warn(session.list_reset_question(index)));
-    let Some(message) = question.as_ref().or(session.notice.as_ref()) else {
-        return Vec::new();
-    };
+        .as_ref()
+        .map(|(index, preview)| Notice::warn(session.list_reset_question(*index, preview)));
 
-    let mut lines = notice::full_width(session, message);
+    let mut lines = Vec::from_iter(notice::outcome(session));
+    if let Some(message) = question.as_ref().or(session.notice.as_ref()) {
+        lines.extend(notice::full_width(session, message));
+    }
     lines.truncate(session.page().div_ceil(2));
     lines
 }
@@ -204,9 +218,17 @@ fn list_counts(session: &Session, list: &List) -> String {
 /// Returns the width of the list's status column.
 fn status_width(session: &Session) -> usize {
     let started = session.agenda.iter().flat_map(|agenda| &agenda.unfinished);
-    match started.map(|exercise| exercise.state().len()).max() {
-        Some(widest) => widest.max("1/2 parts".len()),
-        None => "done".len(),
+    let started = started.map(|exercise| exercise.state());
+    let done = session.sequence.done.iter();
+    let statuses = started.chain(done.map(|name| done_status(session, name)));
+    statuses.map(|it| it.len()).fold("done".len(), usize::max)
+}
+
+/// Shows the credit for a completed exercise, so that the list adds up to its count of steps.
+fn done_status(session: &Session, name: &str) -> String {
+    match session.sequence.steps_of(name).len() {
+        0 | 1 => "done".into(),
+        parts => PassedParts::new(parts, parts, true).to_string(),
     }
 }
 
@@ -295,7 +317,7 @@ fn list_line(session: &Session, index: usize, is_selected: bool, name_width: usi
     let item = session.listed(index);
 
     let (mark, status) = if session.is_done(item) {
-        (Mark::Passed, "done".into())
+        (Mark::Passed, done_status(session, &item.name))
     } else if let Some(started) = session.searchable().started(item) {
         (Mark::Started, started.state())
     } else {

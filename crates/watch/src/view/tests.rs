@@ -136,7 +136,7 @@ fn every_screen_fits_every_terminal() {
         |play| drop(play.keys("l/a")),
         |play| drop(play.keys("?")),
         |play| drop(play.keys("?/exercise")),
-        |play| drop(play.event(Event::Unreadable("the file is missing".into()))),
+        |play| drop(play.event(Event::Unreadable(Notice::warn("the file is missing")))),
         |play| {
             drop(play.event(Event::Notice(Notice::warn(
                 "a long notice of many words, ".repeat(9),
@@ -207,7 +207,7 @@ fn a_long_path_continues_on_a_second_row() {
 
     for height in [24, 14] {
         let screen = sized(&mut play, 80, height);
-        let path = format!("\n{topic}\ntwo_sum/two_sum.py");
+        let path = format!("{topic}\ntwo_sum/two_sum.py");
         assert!(screen.contains(&path), "{screen}");
     }
 }

@@ -24,6 +24,8 @@ use crate::keybindings::Key;
 pub struct TestSession {
     pub session: Session,
     pub now: Duration,
+    /// What the workspace says about any reset.
+    pub reset_preview: ResetPreview,
 }
 
 pub fn item(name: &str) -> Item {
@@ -80,6 +82,7 @@ fn failure() -> Failure {
         details: String::new(),
         stack: None,
         trace: None,
+        rules: None,
     }
 }
 
@@ -96,6 +99,7 @@ fn sources(code: &str) -> Sources {
 
 fn judged(verdict: Verdict) -> Arc<Judged> {
     Arc::new(Judged {
+        names_key: false,
         own_main: backlings_judge::OwnMain::Unsupported,
         verdict,
         sources: sources("v"),
@@ -154,11 +158,19 @@ impl TestSession {
         Self {
             session,
             now: Duration::ZERO,
+            reset_preview: ResetPreview::default(),
         }
     }
 
     pub fn event(&mut self, event: Event) -> Vec<String> {
-        brief(&self.session.update(event, self.now))
+        let mut effects = self.session.update(event, self.now);
+        if effects
+            .pop_if(|it| matches!(it, Effect::PreviewReset(_)))
+            .is_some()
+        {
+            self.event(Event::ResetPreviewed(self.reset_preview.clone()));
+        }
+        brief(&effects)
     }
 
     pub fn keys(&mut self, keys: &str) -> Vec<String> {
