@@ -6,29 +6,14 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use backlings_base::supervise::{Cancel, Launch};
-use backlings_judge::labs::prometheus::{ALERTMANAGER, PROMETHEUS};
+use backlings_judge::labs::prometheus::{
+    ALERTMANAGER, ALERTMANAGER_SCRIPT, PROMETHEUS, PROMETHEUS_SCRIPT,
+};
 use backlings_judge::labs::{Script, find_program};
 use backlings_judge::{Judge, JudgeError};
 use serde_json::json;
 
 pub use backlings_judge::external::daemon::Daemon;
-
-const PROMETHEUS_SCRIPT: &str = r#"
-printf %s "$CONFIG" > config.json
-if [ -n "$RULES" ]; then
-    mkdir -p "$(dirname "./$RULES")"
-    cp "$PROJECT/$RULES" "./$RULES"
-fi
-exec "$PROGRAM" --config.file="$PWD/config.json" --storage.tsdb.path="$PWD/data" \
-    --web.listen-address="$ADDRESS" --web.external-url="http://$ADDRESS"
-"#;
-
-/// An empty cluster address turns off gossip, which would listen on every network interface.
-const ALERTMANAGER_SCRIPT: &str = r#"
-printf %s "$CONFIG" > config.json
-exec "$PROGRAM" --config.file="$PWD/config.json" --storage.path="$PWD/data" \
-    --web.listen-address="$ADDRESS" --web.external-url="http://$ADDRESS" --cluster.listen-address=
-"#;
 
 /// The interval of scrapes, evaluations and notifications. It is much shorter than in production,
 /// because the learner is waiting.
@@ -45,12 +30,12 @@ pub fn start_alertmanager(
     let webhook = json!({"url": format!("http://{}/", address(webhook_port))});
     let config = json!({
         "route": {
-            "receiver": "terminal",
+            "receiver": "pager",
             "group_by": ["alertname"],
             "group_wait": INTERVAL,
             "group_interval": INTERVAL,
         },
-        "receivers": [{"name": "terminal", "webhook_configs": [webhook]}],
+        "receivers": [{"name": "pager", "webhook_configs": [webhook]}],
     });
 
     let script = Script {

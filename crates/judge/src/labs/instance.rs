@@ -8,7 +8,7 @@ use backlings_course::LabServer;
 use super::installation::{find_server, toolset};
 use super::recipe::{Preparation, Recipe};
 use super::script::Script;
-use super::{kafka, kubernetes, postgres, rabbitmq, redis, terraform};
+use super::{kafka, kubernetes, postgres, prometheus, rabbitmq, redis, terraform};
 use crate::external::daemon::Daemon;
 use crate::verdict::Endpoint;
 use crate::{EnvironmentError, JudgeError};
@@ -48,6 +48,9 @@ impl Instance {
         let mut endpoints = Vec::from_iter(urls.map(|(variable, url)| Endpoint { variable, url }));
         if let Some(toolset) = toolset(server) {
             endpoints.extend(toolset.endpoints()?);
+        }
+        if server == LabServer::Prometheus {
+            endpoints.extend(prometheus::scripts());
         }
 
         let mut instance = Self {

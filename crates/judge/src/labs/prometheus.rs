@@ -1,7 +1,10 @@
-//! Finds Prometheus and Alertmanager. The tests start them, with the learner's configuration.
+//! Finds Prometheus and Alertmanager, and has the scripts that start them on loopback.
+//!
+//! `serve` runs the scripts next to a project. A lab's tests run them with the learner's configuration.
 
 use super::toolset::Toolset;
 use crate::external::tool::{Tool, Version, tool};
+use crate::verdict::Endpoint;
 
 pub const PROMETHEUS: Tool = tool(
     &["prometheus"],
@@ -20,15 +23,62 @@ pub const ALERTMANAGER: Tool = tool(
     "Download it from https://prometheus.io/download/ and put it on your PATH, or run \
      `apt install prometheus-alertmanager`.",
 );
-const AMTOOL: Tool = tool(&["amtool"], ALERTMANAGER.minimum, ALERTMANAGER.install);
+
+// The labs need newer versions than a project does, for example for `keep_firing_for`.
+const LAB_PROMETHEUS: Tool = Tool {
+    minimum: Version(2, 42, 0),
+    ..PROMETHEUS
+};
+const LAB_PROMTOOL: Tool = Tool {
+    minimum: LAB_PROMETHEUS.minimum,
+    ..PROMTOOL
+};
+const LAB_ALERTMANAGER: Tool = Tool {
+    minimum: Version(0, 25, 0),
+    ..ALERTMANAGER
+};
+const AMTOOL: Tool = tool(&["amtool"], LAB_ALERTMANAGER.minimum, ALERTMANAGER.install);
 
 pub(super) const TOOLSET: Toolset = Toolset {
     tools: &[
-        ("BACKLINGS_PROMETHEUS", &PROMETHEUS),
-        ("BACKLINGS_PROMTOOL", &PROMTOOL),
-        ("BACKLINGS_ALERTMANAGER", &ALERTMANAGER),
+        ("BACKLINGS_PROMETHEUS", &LAB_PROMETHEUS),
+        ("BACKLINGS_PROMTOOL", &LAB_PROMTOOL),
+        ("BACKLINGS_ALERTMANAGER", &LAB_ALERTMANAGER),
         ("BACKLINGS_AMTOOL", &AMTOOL),
     ],
-    install: "Install it with `apt install prometheus prometheus-alertmanager`, or download both \
-              from https://prometheus.io/download/ and put them on your PATH.",
+    install: "Install it with `apt install --no-install-recommends prometheus \
+              prometheus-alertmanager` (about 160 MB), or download both from \
+              https://prometheus.io/download/ and put them on your PATH.",
 };
+
+/// Runs `$PROGRAM` on `$ADDRESS` with the configuration in `$CONFIG`, and keeps its files in the
+/// working directory. If `$RULES` is set, that file is first copied from `$PROJECT`.
+pub const PROMETHEUS_SCRIPT: &str = r#"
+printf %s "$CONFIG" > config.json
+if [ -n "$RULES" ]; then
+    mkdir -p "$(dirname "./$RULES")"
+    cp "$PROJECT/$RULES" "./$RULES"
+fi
+exec "$PROGRAM" --config.file="$PWD/config.json" --storage.tsdb.path="$PWD/data" \
+    --web.listen-address="$ADDRESS" --web.external-url="http://$ADDRESS" "$@"
+"#;
+
+/// Like [`PROMETHEUS_SCRIPT`]. An empty cluster address turns off gossip, which would listen on
+/// every network interface.
+pub const ALERTMANAGER_SCRIPT: &str = r#"
+printf %s "$CONFIG" > config.json
+exec "$PROGRAM" --config.file="$PWD/config.json" --storage.path="$PWD/data" \
+    --web.listen-address="$ADDRESS" --web.external-url="http://$ADDRESS" --cluster.listen-address=
+"#;
+
+/// Passes the scripts to a lab's tests, which start a server for each scenario.
+pub(super) fn scripts() -> [Endpoint; 2] {
+    let scripts = [
+        ("BACKLINGS_PROMETHEUS_SCRIPT", PROMETHEUS_SCRIPT),
+        ("BACKLINGS_ALERTMANAGER_SCRIPT", ALERTMANAGER_SCRIPT),
+    ];
+    scripts.map(|(variable, script)| Endpoint {
+        variable,
+        url: script.into(),
+    })
+}

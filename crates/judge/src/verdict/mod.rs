@@ -389,7 +389,7 @@ impl Diagnostic {
     }
 }
 
-/// A URL that a lab's tests connect to, or the path of a tool that they run.
+/// A URL that a lab's tests connect to, or a tool's path or script for them to run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endpoint {
     /// The environment variable that passes the URL to the tests.

@@ -11,16 +11,24 @@ use super::http;
 pub(super) fn start(style: Style) -> io::Result<u16> {
     http::spawn(http::listen(None)?, move |request, client| {
         let notification: Value = serde_json::from_slice(&request.body)?;
-        for alert in notification["alerts"].as_array().into_iter().flatten() {
-            // The session ends by itself if nobody reads the output.
-            let _ = output::text(&describe(alert, &style));
-        }
+        // The session ends by itself if nobody reads the output.
+        let _ = output::text(&describe(&notification, &style));
         http::respond(client, "200 OK", "", b"")
     })
 }
 
-/// Formats an alert from Alertmanager for the server's log.
-fn describe(alert: &Value, style: &Style) -> String {
+/// Formats a notification as one block of the server's log, next to the name of its receiver.
+fn describe(notification: &Value, style: &Style) -> String {
+    let receiver = text(&notification["receiver"], style);
+    let alerts = notification["alerts"].as_array().into_iter().flatten();
+    let block: String = alerts
+        .flat_map(|alert| alert_lines(alert, style))
+        .map(|line| format!("{receiver:10} | {line}\n"))
+        .collect();
+    format!("\n{block}\n")
+}
+
+fn alert_lines(alert: &Value, style: &Style) -> Vec<String> {
     let is_resolved = alert["status"] == "resolved";
     let name = text(&alert["labels"]["alertname"], style);
     let title = if is_resolved {
@@ -35,12 +43,7 @@ fn describe(alert: &Value, style: &Style) -> String {
     if !is_resolved {
         lines.extend(fields(&alert["annotations"], ": ", style));
     }
-
-    let block: String = lines
-        .iter()
-        .map(|line| format!("{:10} | {line}\n", "pager"))
-        .collect();
-    format!("\n{block}\n")
+    lines
 }
 
 /// Renders each field of an object, except the alert's name.

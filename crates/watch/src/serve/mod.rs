@@ -14,8 +14,10 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
-use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest, Utility};
-use backlings_judge::{Judge, JudgeError, ServerBuild, Service, Sources, Verdict, project, server};
+use backlings_course::{Course, Exercise, LabServer, PORT_VARIABLE, ServerTest, Utility};
+use backlings_judge::{
+    Judge, JudgeError, Overrides, ServerBuild, Service, Sources, Verdict, project, server,
+};
 use backlings_ops::serve::{
     invalid_port, own_host, run_server_test, run_service, system_stage, temporary_data_dir,
 };
@@ -84,10 +86,12 @@ enum Server {
     Project(Service),
 }
 
-/// What runs next to a project's service, if its stage has it.
+/// What runs next to the server, if its exercise has it.
 struct Sidecars<'a> {
     web_client_port: Option<u16>,
     monitor: Option<Monitor<'a>>,
+    /// Tells a monitoring lab where the pager is.
+    lab_env: Overrides,
 }
 
 /// The thread that supervises a server. Dropping this stops the server and waits until it is gone.
@@ -228,15 +232,25 @@ impl Session {
         let monitor = course
             .monitoring(stage)
             .map(|settings| Monitor::new(self, settings));
+        let lab_env = if stage.lab_server() == Some(LabServer::Prometheus) {
+            monitoring::prepare_lab(self).context("cannot listen for alerts")?
+        } else {
+            Overrides::new()
+        };
 
         Ok(Sidecars {
             web_client_port: client.transpose().context("cannot start the web client")?,
             monitor: monitor.transpose().context("cannot listen for alerts")?,
+            lab_env,
         })
     }
 
     /// Announces and runs one build of the server, until it exits or `stop` is canceled.
-    fn run(&self, server: Server, verb: &str, sidecars: &Sidecars<'_>, stop: &Cancel) {
+    fn run(&self, mut server: Server, verb: &str, sidecars: &Sidecars<'_>, stop: &Cancel) {
+        if let Server::Exercise(build, _) = &mut server {
+            build.env.extend_from_slice(&sidecars.lab_env);
+        }
+
         let announcement = self.announcement(verb, &server);
         let address = self.address(&server);
         if !self.exercise.edits_project() {

@@ -1,0 +1,151 @@
+//! A running Prometheus or Alertmanager.
+
+use std::fs::{self, File};
+use std::net::{Ipv4Addr, SocketAddr};
+use std::process::{Child, Stdio};
+use std::sync::Mutex;
+use std::time::Duration;
+
+use serde_json::Value;
+use subprocess::{Port, lock, poll};
+use toolbed::{Tool, variable};
+
+use crate::http::{self, Response};
+use crate::tools;
+
+/// Every wait is for a state that a working server is certain to reach, so this is generous.
+const PATIENCE: Duration = Duration::from_secs(50);
+
+/// The process, which is killed on drop.
+pub(crate) struct Server {
+    name: &'static str,
+    pub(crate) address: SocketAddr,
+    child: Mutex<Child>,
+    shell: Tool,
+    _port: Port,
+}
+
+impl Server {
+    /// Runs backlings' script for the server, in a directory that has `files`.
+    pub(crate) fn start(
+        name: &'static str,
+        config: &Value,
+        files: &[(&str, &str)],
+        flags: &[&str],
+    ) -> Self {
+        let program_variable = format!("BACKLINGS_{}", name.to_uppercase());
+        let port = Port::reserve();
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port.number()));
+        let shell = Tool::new("sh", "/bin/sh")
+            .env("PROGRAM", &variable(&program_variable))
+            .env("CONFIG", &config.to_string())
+            .env("ADDRESS", &address.to_string());
+        for (file, text) in files {
+            tools::write(&shell, file, text);
+        }
+
+        let script = variable(&format!("{program_variable}_SCRIPT"));
+        let log = File::create(shell.home().join("log")).expect("the tests can write a file");
+        let mut command = shell.command(&["-c", &script, name]);
+        command.args(flags).stdout(Stdio::null()).stderr(log);
+        let child = shellbed::spawn(&mut command).expect("the tests can run /bin/sh");
+
+        let server = Self {
+            name,
+            address,
+            child: Mutex::new(child),
+            shell,
+            _port: port,
+        };
+        server.wait_for("be ready", || {
+            let response = http::send(address, "GET", "/-/ready", "").ok()?;
+            response.is_ok().then_some(())
+        });
+        server
+    }
+
+    /// Replaces the configuration and `files`. An error has the server's reason for rejecting them.
+    pub(crate) fn reload(&self, config: &Value, files: &[(&str, &str)]) -> Result<(), String> {
+        tools::write(&self.shell, "config.json", &config.to_string());
+        for (file, text) in files {
+            tools::write(&self.shell, file, text);
+        }
+
+        let response = self.send("POST", "/-/reload", "");
+        if response.is_ok() {
+            Ok(())
+        } else {
+            Err(format!("{}: {}", self.name, response.body.trim()))
+        }
+    }
+
+    pub(crate) fn send(&self, method: &str, path: &str, body: &str) -> Response {
+        http::send(self.address, method, path, body).unwrap_or_else(|error| {
+            self.require_running();
+            panic!("{} doesn't respond to {method} {path}: {error}", self.name)
+        })
+    }
+
+    /// Queries the API.
+    pub(crate) fn get(&self, path: &str) -> Value {
+        let Response { status, body } = self.send("GET", path, "");
+        serde_json::from_str(&body)
+            .unwrap_or_else(|_| panic!("{} responds to {path} with {status}: {body}", self.name))
+    }
+
+    /// Calls `check` until it returns a value. `goal` is what the server has to do.
+    pub(crate) fn wait_for<T>(&self, goal: &str, mut check: impl FnMut() -> Option<T>) -> T {
+        let result = poll(PATIENCE, || {
+            self.require_running();
+            check()
+        });
+        result.unwrap_or_else(|| {
+            self.fail(&format!(
+                "timed out after {} s, waiting for {} to {goal}",
+                PATIENCE.as_secs(),
+                self.name
+            ))
+        })
+    }
+
+    /// Returns the warnings and errors in the log, from the message on.
+    pub(crate) fn problems(&self) -> Vec<String> {
+        let log = self.log();
+        let complete_lines = log.split_inclusive('\n').filter(|it| it.ends_with('\n'));
+        let problems = complete_lines.filter_map(|line| {
+            // Prometheus 3 and Alertmanager 0.28 changed the level to upper case.
+            let lower_case = line.to_lowercase();
+            if !lower_case.contains("level=warn") && !lower_case.contains("level=error") {
+                return None;
+            }
+            Some(line.split_once(" msg=")?.1.trim_end().to_string())
+        });
+        problems.collect()
+    }
+
+    pub(crate) fn require_running(&self) {
+        let status = lock(&self.child).try_wait();
+        if let Ok(Some(status)) = status {
+            self.fail(&format!("{} has stopped ({status})", self.name));
+        }
+    }
+
+    fn log(&self) -> String {
+        let bytes = fs::read(self.shell.home().join("log")).unwrap_or_default();
+        String::from_utf8_lossy(&bytes).into_owned()
+    }
+
+    fn fail(&self, message: &str) -> ! {
+        let log = self.log();
+        let last_line = log.lines().last().unwrap_or_default();
+        panic!("{message}\n  transcript for {}:\n{last_line}", self.name)
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        let mut child = lock(&self.child);
+        child.kill().ok();
+        child.wait().ok();
+    }
+}
