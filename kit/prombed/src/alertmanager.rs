@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use serde_json::{Value, json};
+use shellbed::Shell;
 use simkit::yaml;
-use toolbed::Tool;
 
-use crate::document::{items_mut, prepend};
+use crate::document::{items_mut, or_fail, prepend};
 use crate::server::Server;
 use crate::time::Speed;
 use crate::{Alert, AlertmanagerConfig, Network, network, tools};
@@ -61,14 +61,26 @@ impl Alertmanager {
         alertmanager
     }
 
-    /// Returns an amtool that uses this Alertmanager, for a script.
-    pub fn amtool(&self) -> Tool {
-        tools::amtool_for(&format!("http://{}", self.server.address))
+    /// Gives a script an amtool that uses this Alertmanager.
+    pub fn install_amtool(&self, shell: &mut Shell) {
+        tools::amtool_for(&self.url()).install(shell);
     }
 
-    /// Returns an amtool whose every request fails.
-    pub fn failing_amtool() -> Tool {
-        tools::amtool_for(&Network::start(Speed::Fast).proxy_url())
+    /// Gives a script an amtool whose every request fails.
+    pub fn install_failing_amtool(shell: &mut Shell) {
+        tools::amtool_for(&Network::start(Speed::Fast).proxy_url()).install(shell);
+    }
+
+    /// Runs one of the tests' own amtool commands, which has to succeed, and returns its output.
+    pub fn run_amtool(&self, args: &[&str]) -> String {
+        let url = self.url();
+        let args = [&["--alertmanager.url", &url], args].concat();
+        let output = or_fail(tools::check(&tools::amtool(), &args));
+        output.stdout.trim().into()
+    }
+
+    pub(crate) fn url(&self) -> String {
+        format!("http://{}", self.server.address)
     }
 
     /// Sends alerts, which then keep firing.
@@ -119,7 +131,7 @@ impl Alertmanager {
     /// Fails the test unless a firing alert arrives at the webhook `url`.
     pub fn expect_delivery(&self, alert: &Alert, url: &str) {
         if let Some(source) = self.inhibitions().get(alert) {
-            panic!("{alert} isn't sent, because Alertmanager inhibits it with {source}");
+            panic!("the alert is inhibited\n  source: {source}\n  target: {alert}");
         }
 
         let notifications = self.notifications().into_iter();

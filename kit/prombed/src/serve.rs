@@ -45,7 +45,8 @@ pub fn serve(situation: &str, outages: &[&str], alerts: &[Alert], commands: &[&s
     );
     alertmanager.post(alerts);
 
-    let terminal = Terminal::new(&[&alertmanager.amtool(), &tools::promtool()]);
+    let amtool = tools::amtool_for(&alertmanager.url());
+    let terminal = Terminal::new(&[&amtool, &tools::promtool()]);
     // This drops the wrappers from the path, so that it finds the real curl.
     let curl = format!(
         r#"PATH=${{PATH#*:}} http_proxy={} exec curl "$@""#,

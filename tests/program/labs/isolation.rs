@@ -122,7 +122,7 @@ fn assert_needs_password(server: &str, address: &str) {
 }
 
 /// Returns the `/proc` directories of a process's descendants.
-fn descendants(pid: u32) -> Vec<PathBuf> {
+pub(super) fn descendants(pid: u32) -> Vec<PathBuf> {
     let threads = fs::read_dir(format!("/proc/{pid}/task")).into_iter();
     let mut found = Vec::new();
     for thread in threads.flatten().flatten() {
@@ -136,7 +136,7 @@ fn descendants(pid: u32) -> Vec<PathBuf> {
 }
 
 /// Returns the TCP addresses that the processes listen on, in the format of `/proc/net/tcp`.
-fn listening_addresses(processes: &[PathBuf]) -> Vec<String> {
+pub(super) fn listening_addresses(processes: &[PathBuf]) -> Vec<String> {
     const LISTEN: &str = "0A";
     let files = processes
         .iter()

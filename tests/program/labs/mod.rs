@@ -4,6 +4,8 @@ mod deep;
 #[cfg(target_os = "linux")]
 mod isolation;
 mod kafka;
+#[cfg(target_os = "linux")]
+mod monitoring;
 mod serve;
 
 use std::fs;
