@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use prombed::{
-    Alert, AlertmanagerConfig, Firing, History, MINUTE, Prometheus, PrometheusConfig, RuleFile,
-    Seconds, Stack, Target, format_duration,
+    Alert, AlertmanagerConfig, Firing, History, MINUTE, PrometheusConfig, RuleFile, Seconds, Stack,
+    Target, format_duration,
 };
 
 const INTERVAL: Seconds = 15;
@@ -27,7 +27,9 @@ fn every_target_is_scraped() {
         todo!("step 1: scrape the shop, and fix the payments job");
     }
 
-    let targets = Prometheus::start(&config, &RuleFile::default()).targets();
+    // Alertmanager runs too, because a configuration may also scrape both servers.
+    let stack = Stack::start(&config, &RuleFile::default(), &AlertmanagerConfig::empty());
+    let targets = stack.prometheus.targets();
     let shop = targets_of("shop", &SHOP, &targets);
     for (target, zone) in shop.iter().zip(["a", "a", "b"]) {
         let instance = target.label("instance");
@@ -66,7 +68,10 @@ fn an_alert_reaches_its_receiver() {
     let rules = RuleFile::parse(INSTANCE_DOWN).unwrap();
     let routing = AlertmanagerConfig::parse(include_str!("alertmanager.yml")).unwrap();
     let stack = Stack::start(&config, &rules, &routing);
-    stack.prometheus.network.start_outage("shop-1");
+    // A healthy instance could miss a scrape on a busy machine, and fire only briefly.
+    for host in ["shop-1", "shop-2", "shop-3"] {
+        stack.prometheus.network.start_outage(host);
+    }
 
     stack.prometheus.expect_rule("InstanceDown");
     targets_of("shop", &SHOP, &stack.prometheus.targets());

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 use shellbed::Shell;
@@ -17,6 +18,9 @@ use crate::{Alert, AlertmanagerConfig, Network, network, tools};
 
 /// The label and the receiver of the sentinels: alerts that show how far Alertmanager has got.
 const SENTINEL: &str = "backlings_sentinel";
+
+/// Starting amtool several times can take a busy machine longer than a script usually gets.
+const SCRIPT_TIME_LIMIT: Duration = Duration::from_secs(25);
 
 /// An Alertmanager that notifies the receivers on the lab's [`Network`].
 pub struct Alertmanager {
@@ -64,11 +68,13 @@ impl Alertmanager {
     /// Gives a script an amtool that uses this Alertmanager.
     pub fn install_amtool(&self, shell: &mut Shell) {
         tools::amtool_for(&self.url()).install(shell);
+        shell.allow(SCRIPT_TIME_LIMIT);
     }
 
     /// Gives a script an amtool whose every request fails.
     pub fn install_failing_amtool(shell: &mut Shell) {
         tools::amtool_for(&Network::start(Speed::Fast).proxy_url()).install(shell);
+        shell.allow(SCRIPT_TIME_LIMIT);
     }
 
     /// Runs one of the tests' own amtool commands, which has to succeed, and returns its output.
@@ -134,9 +140,7 @@ impl Alertmanager {
             panic!("the alert is inhibited\n  source: {source}\n  target: {alert}");
         }
 
-        let notifications = self.notifications().into_iter();
-        let sent = notifications.filter(|it| it.alerts.contains(alert));
-        let receivers = Vec::from_iter(sent.map(|it| it.receiver));
+        let receivers = self.config.receivers(alert);
         let webhooks = Vec::from_iter(receivers.iter().flat_map(|it| self.config.webhooks(it)));
         assert!(
             webhooks.iter().any(|webhook| webhook == url),

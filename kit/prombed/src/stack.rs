@@ -21,9 +21,11 @@ impl Stack {
         alertmanager: &AlertmanagerConfig,
     ) -> Self {
         let network = Network::start(Speed::Fast);
+        let alertmanager = Alertmanager::start_on(&network, alertmanager, Speed::Fast);
+        let prometheus = Prometheus::start_on(&network, prometheus, rules, Speed::Fast);
         Self {
-            prometheus: Prometheus::start_on(&network, prometheus, rules, Speed::Fast),
-            alertmanager: Alertmanager::start_on(&network, alertmanager, Speed::Fast),
+            prometheus,
+            alertmanager,
         }
     }
 

@@ -8,6 +8,7 @@ pub(crate) fn promtool() -> Tool {
     Tool::from_env("promtool", "BACKLINGS_PROMTOOL").allow_flags("--syntax-only --version")
 }
 
+/// Debian's amtool uses `localhost:9093` by default, so pass a URL unless it only reads a file.
 pub(crate) fn amtool() -> Tool {
     Tool::from_env("amtool", "BACKLINGS_AMTOOL")
 }
