@@ -105,6 +105,7 @@ DEEP_TESTS = (
     DeepTest("deep_labs_are_private", owns=LABS),
     DeepTest("deep_labs_leak", owns=LABS),
     DeepTest("deep_labs_without_rust", owns=("kit/labbed/*",), uses=LABS),
+    DeepTest("deep_monitoring_lab", owns=("kit/prombed/*",), uses=LABS),
     DeepTest(
         "deep_respd_matches_redis",
         owns=("kit/respd-api/*", "exercises/*/respd_*/tests.rs"),
