@@ -13,11 +13,11 @@ if [ ! -O "$prefix" ] && [ "$(stat -c %u "$prefix")" != 0 ]; then
     echo "$prefix belongs to another user. Set BACKLINGS_LAB_SERVERS to a directory of your own." >&2
     exit 1
 fi
-if [ ! -x "$prefix/bin/kafka-server-start.sh" ]; then
-    if [ -w "$prefix" ]; then
-        "$(dirname "$0")/kafka.sh" "$prefix" >&2
-    else
-        echo "$prefix has no Kafka. Run this script as its owner to add it." >&2
-    fi
+
+if [ -w "$prefix" ]; then
+    "$(dirname "$0")/kafka.sh" "$prefix" >&2
+    "$(dirname "$0")/operations.sh" "$prefix" >&2
+elif [ ! -x "$prefix/bin/kafka-server-start.sh" ] || [ ! -e "$prefix/operations.installed" ]; then
+    echo "$prefix is incomplete. Run this script as its owner to add the rest." >&2
 fi
 echo "$prefix/bin"

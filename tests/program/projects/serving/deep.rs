@@ -13,18 +13,6 @@ use crate::support::pty::Terminal;
 use crate::support::pty::eventually;
 use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
-/// Installing Debian's packages would start system services, so this only unpacks them. The programs
-/// have the path of their templates built in, which is replaced with a relative one of equal length.
-const UNPACK_MONITORING: &str = r#"
-set -e; mkdir -p monitoring/wrappers; cd monitoring
-for name in prometheus prometheus-alertmanager; do
-    apt-get download $name && dpkg -x ${name}_*.deb .
-    LC_ALL=C sed -i 's|/usr/share/prometheus/|usr//share/prometheus/|g' usr/bin/$name
-    printf '#!/bin/sh\ncd "%s" && exec usr/bin/%s "$@"\n' "$PWD" $name > wrappers/$name
-done
-chmod +x wrappers/*; mv wrappers bin
-"#;
-
 fn workspace() -> TestProject {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=junior"]);
@@ -118,7 +106,6 @@ fn deep_worker_role_gives_the_main_port_to_the_worker() {
 #[ignore = "deep tier"]
 fn deep_monitoring_pages_for_an_outage_and_resolves() {
     let stage = "conduit_metrics";
-    let programs = install(&[("monitoring/bin", UNPACK_MONITORING)]);
     let project = workspace();
     project.succeed(&["solution", stage, "--spoil", "--take"]);
     let mut inspect = with_servers(&project, &["inspect", stage, "--format=json"]);
@@ -132,8 +119,7 @@ fn deep_monitoring_pages_for_an_outage_and_resolves() {
         .join("projects/conduit/monitoring/alerts.yml");
     let rules = fs::read_to_string(&file).unwrap();
     write(&file, &rules.replace("max(", "maximum("));
-    let server_path = format!("{}:{programs}", SERVERS.display());
-    let mut terminal = serve(&project, stage, &server_path);
+    let mut terminal = serve(&project, stage, SERVERS.to_str().unwrap());
     let service = address_after(&terminal, "Serving conduit at");
     assert_has(&call(&service, "GET /health"), " 200 ");
     let screen = terminal.wait_for_text("unknown function with name \"maximum\"");
