@@ -32,6 +32,10 @@ pub fn last_design(workload: &Workload) {
     let report = check(workload, Scope::Architecture);
     require_pass(&report, "step 3");
 
+    // A summary of success would contradict the failure of part 1.
+    if !check(workload, Scope::Estimates).findings.is_empty() {
+        return;
+    }
     for note in report.passed.iter().chain(&report.notes) {
         learner_files::note(note);
     }

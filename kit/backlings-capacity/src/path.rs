@@ -116,7 +116,7 @@ impl Sheet {
             return None;
         }
         Some(format!(
-            "runs in the background, so it needs a queue, at its own start or at the end of `{source}`"
+            "runs in the background, so it needs a queue, at its own start or on the path of `{source}`"
         ))
     }
 
