@@ -1,1 +1,46 @@
 //! Runs a learner's manifests and scripts on a real Kubernetes control plane.
+//!
+//! ```no_run
+//! let state = kubebed::State::after("", &["shop.yaml"]);
+//! state.deployment("shop").expect_ready(3);
+//! state.expect_endpoints("shop", 80, "shop");
+//! ```
+//!
+//! backlings runs etcd, the API server, the controller manager and the scheduler. This crate stands
+//! in for the kubelets of three nodes. It runs no containers, but works out what would happen to
+//! each one, and reports that through statuses, events and logs. It skips the waiting: a crashing
+//! container has already been restarted, and a failed rollout reaches its progress deadline at once.
+//!
+//! Tests take turns, because each [`Cluster`] starts by emptying the namespace `default`. They wait
+//! for the controllers to finish, and never for a length of time.
+//!
+//! # Guards
+//!
+//! - Manifests and scripts use a service account that can only change a few kinds of objects in
+//!   that namespace. It can't register a webhook or an API server, or use a proxy subresource.
+//! - The wrapper of kubectl only accepts known commands and flags, and no URL in place of a file.
+//! - The pods' addresses are reserved for documentation (RFC 5737), and nothing connects to them.
+//!   A probe is answered from the image's description.
+//!
+//! **This is not a sandbox.** See [`toolbed`].
+
+mod access;
+mod api;
+mod cluster;
+mod control_plane;
+mod drain;
+mod kinds;
+mod kubectl;
+mod manifest;
+mod node;
+mod objects;
+mod registry;
+mod settle;
+mod state;
+
+pub use access::Permission;
+pub use cluster::Cluster;
+pub use state::{Deployment, Endpoint, State};
+
+/// The namespace of every scenario.
+const NAMESPACE: &str = "default";
