@@ -74,11 +74,11 @@ pub(crate) fn first_error(kubectl: &Tool, args: &[&str]) -> Option<String> {
 
     let mut lines = Vec::new();
     for line in stderr.lines().map_while(Result::ok) {
-        // The start of the line can have a time and a pod's name.
+        // The rest of the line can have a time and a pod's name.
         if let Some((_, denial)) = line.split_once(" is forbidden: ") {
             child.kill().ok();
             child.wait().ok();
-            let denial = denial.split("\" logger=").next().unwrap_or_default();
+            let denial = denial.split(" in the namespace ").next().unwrap_or_default();
             return Some(denial.replace("\\\"", "\""));
         }
         lines.push(line);

@@ -85,7 +85,7 @@ impl State {
         for pod in &objects.pods {
             let mut lines = plane.kubelet.complaints(pod);
             if let Some(message) = condition(pod, "PodScheduled")["message"].as_str() {
-                let reasons = message.split(" preemption: ").next().unwrap_or_default();
+                let reasons = message.split(". ").next().unwrap_or_default();
                 lines.push(format!("event: {reasons}"));
             }
             if !lines.is_empty() {
