@@ -27,9 +27,9 @@ const FLAGS: &str = "
 /// Other commands are plugins, change the kubeconfig or connect to a pod.
 const GUARD: &str = r#"command= previous=
 for argument; do
-    case $previous=$argument in
-    -f=*://* | --filename=*://* | *=-f=*://* | *=--filename=*://*) refuse "this lab only reads local files" ;;
-    -n=* | --namespace=* | --as=* | -v=* | --request-timeout=* | *=-*) ;;
+    case "$previous $argument" in
+    '-f '*://* | '--filename '*://* | *' -f='*://* | *' --filename='*://*) refuse "this lab only reads local files" ;;
+    '-n '* | '--namespace '* | '--as '* | '-v '* | '--request-timeout '* | *' -'*) ;;
     *) command=${command:-$argument} ;;
     esac
     previous=$argument
