@@ -19,12 +19,13 @@ use crate::support::pty::eventually;
 #[ignore = "deep tier"]
 fn deep_labs_are_private_and_end_when_backlings_is_killed() {
     // RabbitMQ listens for AMQP, for epmd and for Erlang distribution. Kafka has a broker and a
-    // controller.
+    // controller. Kubernetes has the API server, and two ports of etcd.
     for (server, min_ports) in [
         ("postgres-replica", 2),
         ("redis", 1),
         ("rabbitmq", 3),
         ("kafka", 2),
+        ("kubernetes", 3),
     ] {
         let project = TestProject::new(&[lab("private", server, "")]);
         let (decoy, mut command) = (Decoy::new(), with_servers(&project, &["serve", "private"]));

@@ -4,6 +4,7 @@ mod deep;
 #[cfg(target_os = "linux")]
 mod isolation;
 mod kafka;
+mod kubernetes;
 mod serve;
 
 use std::fs;
