@@ -104,6 +104,7 @@ DEEP_TESTS = (
     DeepTest("deep_labs_keep_kafka", owns=(*LABS, "tools/setup/kafka.sh")),
     DeepTest("deep_labs_are_private", owns=LABS),
     DeepTest("deep_labs_leak", owns=LABS),
+    DeepTest("deep_kubernetes", owns=("kit/kubebed/*", "crates/judge/src/labs/kubernetes/*"), uses=("kit/toolbed/*",)),
     DeepTest("deep_labs_without_rust", owns=("kit/labbed/*",), uses=LABS),
     DeepTest("deep_monitoring_lab", owns=("kit/prombed/*",), uses=LABS),
     DeepTest(
