@@ -123,7 +123,10 @@ impl Page<'_> {
     fn add_setup(&mut self) {
         let exercise = self.exercise;
         if let Some(server) = exercise.lab_server() {
-            let mut value = format!("optional; runs against a real {} server.", server.product());
+            let mut value = format!(
+                "runs on the real {}, and is skipped without it.",
+                server.product()
+            );
             if let Some(error) = missing_software(exercise) {
                 value += &format!(" It can't run yet: {}. {}", error.what, error.help);
             }
