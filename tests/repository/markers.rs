@@ -178,6 +178,11 @@ fn simulators() {
 }
 
 #[test]
+fn real_tools() {
+    assert_written(markers::RUNNING_COMMAND, &["toolbed/src/lib.rs"]);
+}
+
+#[test]
 fn commands_that_reproduce_a_failure() {
     assert_written(markers::SEED_COMMAND, &["seeded/src/lib.rs"]);
     assert_written(

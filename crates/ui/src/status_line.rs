@@ -133,6 +133,7 @@ pub fn describe(step: &JudgeStep) -> String {
         JudgeStep::StartingServer(server) => format!("starting {}", server.product()),
         JudgeStep::Testing { total: 0, .. } => "testing".into(),
         JudgeStep::Testing { done, total } => format!("testing: {done} of {total}"),
+        JudgeStep::Running(command) => format!("running {command}"),
         JudgeStep::Regressions { done, total, .. } => {
             format!("its own tests passed; running the regression tests: {done} of {total} stages")
         }

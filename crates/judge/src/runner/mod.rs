@@ -1,6 +1,7 @@
 //! Runs a test binary under supervision, and identifies the responsible test if the run hangs or
 //! crashes.
 
+mod announcements;
 mod evaluate;
 mod failed_first;
 pub(super) mod failure;
@@ -25,6 +26,7 @@ use crate::toolchains::rust::clean_env;
 use crate::toolchains::rust::libtest::report::TestResult;
 use crate::toolchains::rust::libtest::{self, Format, Reader};
 use crate::{EnvironmentError, JudgeError, JudgeStep, prebuilt, set_env};
+use announcements::Announcements;
 use failure::AbnormalExit;
 pub(crate) use results::Results;
 use results::{KEEP, Run, append_capped};
@@ -406,10 +408,12 @@ impl<'a> TestRunner<'a> {
 
         let mut reader = Reader::new(self.format);
         let mut stderr = Vec::new();
+        let mut announcements = Announcements::default();
         let mut reported_failures = HashSet::new();
         let mut on_output = |stream: Stream, bytes: &[u8]| {
             if stream == Stream::Err {
                 append_capped(&mut stderr, bytes);
+                announcements.push(bytes, on);
                 return;
             }
 
@@ -433,7 +437,7 @@ impl<'a> TestRunner<'a> {
         }
 
         let mut report = reader.finish();
-        report.other.extend_from_slice(&stderr);
+        report.other.extend(announcements::remove_from(&stderr));
         Ok(Run { report, outcome })
     }
 

@@ -99,6 +99,12 @@ pub const SIMULATOR_NOTE: &str = "simulator note: ";
 /// count as a failed attempt.
 pub const SIMULATOR_LIMITATION: &str = "This is a limitation of the simulator";
 
+// Real tools
+
+/// Starts a line on stderr in which `toolbed` names a slow command. The status line shows the command,
+/// and the tests' output leaves the line out.
+pub const RUNNING_COMMAND: &str = "lab command: ";
+
 // Commands that reproduce a failure
 
 /// Precedes the seed of a case that failed in `seeded`, which doesn't know the exercise's name. The

@@ -34,6 +34,8 @@ pub enum JudgeStep {
         /// The total number of tests.
         total: usize,
     },
+    /// A lab's tests have started this command, which may take seconds.
+    Running(String),
     /// A stage's own tests have passed, and the earlier stages' tests are running.
     Regressions {
         /// The number of the stage's own tests.
