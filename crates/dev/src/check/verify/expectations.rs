@@ -4,7 +4,9 @@
 use std::time::Duration;
 
 use backlings_course::project::ticket::REGRESSION_TEST;
-use backlings_course::{Exercise, ExerciseKind, File, HouseRule, Runner, escape_controls};
+use backlings_course::{
+    Exercise, ExerciseKind, File, HouseRule, LabServer, Runner, escape_controls,
+};
 use backlings_judge::markers::TODO_PREFIX;
 use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
 
@@ -16,6 +18,8 @@ pub(crate) const MAX_CPU_TIME: Duration = Duration::from_secs(2);
 const MAX_STAGE_CPU_TIME: Duration = Duration::from_secs(5);
 /// A stage with a high time limit may use this fraction of it instead.
 const STAGE_HEADROOM: u32 = 12;
+/// A lab that runs real tools may use this fraction of its time limit.
+const TOOLS_HEADROOM: u32 = 6;
 
 /// Summarizes a verdict for use in a finding.
 pub fn describe(verdict: &Verdict) -> String {
@@ -229,6 +233,8 @@ fn too_slow(
 ) -> Option<Finding> {
     let limit = if exercise.edits_project() {
         MAX_STAGE_CPU_TIME.max(exercise.limits.cpu() / STAGE_HEADROOM)
+    } else if exercise.lab_server().is_some_and(LabServer::has_tools) {
+        MAX_CPU_TIME.max(exercise.limits.cpu() / TOOLS_HEADROOM)
     } else {
         MAX_CPU_TIME
     };
