@@ -112,7 +112,7 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
         }),
         LabServer::Kubernetes => kubernetes::TOOLSET.find(),
         LabServer::Prometheus => prometheus::TOOLSET.find(),
-        LabServer::Terraform => terraform::TOOLSET.find(),
+        LabServer::Terraform => terraform::find(),
     }
 }
 
@@ -135,7 +135,7 @@ pub fn find_program(product: &'static str, tool: &Tool) -> Result<Program, Envir
 
 /// Remembers a successful search. A failed one is repeated, so that a server can be installed while
 /// watch mode is running.
-fn cached(
+pub(super) fn cached(
     product: &'static str,
     search: impl FnOnce() -> Result<Program, EnvironmentError>,
 ) -> Result<Program, EnvironmentError> {
@@ -152,7 +152,7 @@ fn cached(
 }
 
 /// `probe` returns an installation's version, or the reason that it can't be used.
-fn search(
+pub(super) fn search(
     product: &str,
     tool: &Tool,
     probe: impl Fn(&Program) -> Result<Option<Version>, String>,
@@ -223,7 +223,11 @@ fn probe_kafka(program: &Program) -> Result<Option<Version>, String> {
     }
 }
 
-fn version(program: &Program, tool: &Tool, user: Option<User>) -> Result<Option<Version>, String> {
+pub(super) fn version(
+    program: &Program,
+    tool: &Tool,
+    user: Option<User>,
+) -> Result<Option<Version>, String> {
     inventory::version(&program.path, || ask_for_version(program, tool, user))
 }
 

@@ -3,11 +3,12 @@
 use backlings_base::logging::LogError as _;
 use backlings_base::supervise::Cancel;
 use backlings_judge::EnvironmentError;
+use backlings_judge::labs::terraform::provider;
 
 use super::session::Session;
 use super::stop::Stop;
 use super::tool::{self, Program};
-use super::{container, moto, terraform};
+use super::{container, moto};
 
 /// Looks for every tool that a check may need, other than the labs' servers. Returns each tool's
 /// name, and either where it is installed or why it can't be used.
@@ -41,11 +42,11 @@ fn find_all(session: &Session<'_>) -> Vec<(&'static str, Result<Program, Stop>)>
         .iter()
         .find(|(name, _)| *name == tool::TERRAFORM.name())
         .and_then(|(_, program)| program.as_ref().ok());
-    let provider = terraform::provider::find(terraform).map_err(Stop::from);
+    let provider = provider::find(terraform).map_err(Stop::from);
     let engine = container::engine::first_usable(session, Ok);
 
     found.extend([
-        (terraform::provider::NAME, provider),
+        (provider::NAME, provider),
         (tool::MOTO.name(), moto::find(session)),
         ("docker or podman", engine),
     ]);

@@ -3,7 +3,8 @@
 pub(super) use backlings_judge::external::tool::{Program, Tool, Version};
 pub(super) use backlings_judge::labs::kubernetes::{ETCD, KUBE_APISERVER, KUBECTL};
 pub(super) use backlings_judge::labs::prometheus::PROMTOOL;
-pub(super) use backlings_judge::labs::terraform::{MOTO, TERRAFORM};
+pub(super) use backlings_judge::labs::terraform::TERRAFORM;
+pub(super) use backlings_judge::labs::terraform::moto::MOTO;
 
 use backlings_judge::external::tool::tool;
 

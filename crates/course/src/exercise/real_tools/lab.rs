@@ -50,7 +50,7 @@ impl LabServer {
             Self::Kafka => &["BACKLINGS_KAFKA_URL"],
             Self::Kubernetes => &["BACKLINGS_KUBERNETES_URL"],
             Self::Prometheus => &[],
-            Self::Terraform => &["BACKLINGS_AWS_URL"],
+            Self::Terraform => &["BACKLINGS_AWS_URL", "BACKLINGS_AWS_PROVIDER"],
         }
     }
 

@@ -1,14 +1,21 @@
-//! Finds Terraform or OpenTofu, and runs Moto for it to work on.
+//! Finds Terraform or OpenTofu and the AWS provider, and runs Moto for them to work on.
+//!
+//! The tests start the provider themselves. That takes about a second, and a provider that stayed
+//! running would hold 700 MB and could still be working for a canceled run.
+
+pub mod moto;
+pub mod provider;
+
+use std::path::PathBuf;
 
 use backlings_base::supervise::Launch;
 
-use super::installation::find_program;
 use super::recipe::Recipe;
 use super::script::Script;
 use super::toolset::Toolset;
 use crate::EnvironmentError;
 use crate::external::free_ports;
-use crate::external::tool::{Tool, Version, tool};
+use crate::external::tool::{Program, Tool, Version, tool};
 
 /// Since 1.9, a variable's validation can refer to other values, which the course relies on.
 pub const TERRAFORM: Tool = tool(
@@ -16,40 +23,67 @@ pub const TERRAFORM: Tool = tool(
     Version(1, 9, 0),
     "micromamba install -c conda-forge terraform",
 );
-pub const MOTO: Tool = Tool {
-    // This fails if Moto was installed without its `server` extra.
-    version_args: &["--help"],
-    ..tool(
-        &["moto_server"],
-        Version(5, 0, 0),
-        "pipx install 'moto[server]'",
-    )
+
+/// Since 1.10, the S3 backend can keep its lock in the bucket.
+const TERRAFORM_FOR_LABS: Tool = Tool {
+    minimum: Version(1, 10, 0),
+    ..TERRAFORM
 };
 
 pub(super) const TOOLSET: Toolset = Toolset {
-    tools: &[
-        ("BACKLINGS_TERRAFORM", &TERRAFORM),
-        ("BACKLINGS_MOTO", &MOTO),
-    ],
+    tools: &[("BACKLINGS_TERRAFORM", &TERRAFORM_FOR_LABS)],
     install: "Install it with `micromamba install -c conda-forge opentofu terraform-provider-aws` \
-              and `pipx install 'moto[server]'`.",
+              and `pipx install 'moto[server]'` (1.7 GB).",
 };
 
+/// Everything that the labs need.
+struct Installation {
+    terraform: Program,
+    provider: PathBuf,
+    moto: Program,
+}
+
+impl Installation {
+    fn find() -> Result<Self, EnvironmentError> {
+        let install_everything =
+            |error: EnvironmentError| EnvironmentError::new(error.what, TOOLSET.install);
+
+        let terraform = TOOLSET.find()?;
+        let provider = provider::find_executable(&terraform).map_err(install_everything)?;
+        Ok(Self {
+            terraform,
+            provider,
+            moto: moto::find_for_labs()?,
+        })
+    }
+}
+
+/// Returns Terraform or OpenTofu, if the provider and Moto are installed too.
+pub(super) fn find() -> Result<Program, EnvironmentError> {
+    Ok(Installation::find()?.terraform)
+}
+
+/// The tests empty Moto themselves, so it needs no reset.
 pub(super) fn recipe() -> Result<Recipe, EnvironmentError> {
-    let moto = find_program(MOTO.name(), &MOTO)?;
+    let installation = Installation::find()?;
     let [port] = free_ports()?;
+
+    let moto = Script {
+        name: "Moto",
+        // Loading a thousand machine images would delay every run's first request to EC2.
+        text: r#"MOTO_EC2_LOAD_DEFAULT_AMIS=false exec "$SERVER" $ARGUMENTS"#,
+        env: vec![
+            ("SERVER", installation.moto.path.into()),
+            ("ARGUMENTS", moto::arguments(port).join(" ").into()),
+        ],
+        ready: moto::READY,
+        launch: Launch::default(),
+    };
+    let provider = installation.provider.to_string_lossy().into_owned();
+
     Ok(Recipe {
-        scripts: vec![Script {
-            name: "Moto",
-            text: r#"exec "$SERVER" --host=127.0.0.1 --port="$PORT""#,
-            env: vec![
-                ("SERVER", moto.path.into()),
-                ("PORT", port.to_string().into()),
-            ],
-            ready: "Running on http://127.0.0.1",
-            launch: Launch::default(),
-        }],
-        urls: vec![format!("http://127.0.0.1:{port}")],
+        scripts: vec![moto],
+        urls: vec![moto::url(port), provider],
         ..Recipe::default()
     })
 }

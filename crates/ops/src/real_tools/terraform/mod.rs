@@ -1,13 +1,13 @@
 //! Runs `terraform validate` and `terraform plan` without a backend, a network or an AWS account.
 
 mod offline;
-pub(super) mod provider;
 mod syntax;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use backlings_course::{File, TerraformPlan};
+use backlings_judge::labs::terraform::provider;
 
 use super::report::Step;
 use super::session::{Command, Session};

@@ -3,19 +3,18 @@
 use std::path::{Path, PathBuf};
 
 use backlings_base::fs_util::entries;
-use backlings_judge::EnvironmentError;
 
-use crate::real_tools::tool::{Program, Version};
+use crate::EnvironmentError;
+use crate::external::tool::{Program, Version};
 
-pub(in crate::real_tools) const NAME: &str = "AWS provider";
+pub const NAME: &str = "AWS provider";
 /// The major version that the course is written for.
 const MINIMUM: &str = "6.0.0";
+const INSTALL: &str = "micromamba install -c conda-forge terraform-provider-aws";
 
 /// Returns the newest provider in the usual plugin directories. Its path is the directory that
 /// contains the executable.
-pub(in crate::real_tools) fn find(
-    terraform: Option<&Program>,
-) -> Result<Program, EnvironmentError> {
+pub fn find(terraform: Option<&Program>) -> Result<Program, EnvironmentError> {
     // The layout is HOST/NAMESPACE/TYPE/VERSION/PLATFORM.
     let newest = plugin_dirs(terraform)
         .iter()
@@ -27,8 +26,22 @@ pub(in crate::real_tools) fn find(
     newest.ok_or_else(|| {
         EnvironmentError::new(
             format!("Terraform's AWS provider {MINIMUM} or later was not found"),
-            "micromamba install -c conda-forge terraform-provider-aws",
+            INSTALL,
         )
+    })
+}
+
+/// Returns the executable of the provider that [`find`] chooses.
+pub(super) fn find_executable(terraform: &Program) -> Result<PathBuf, EnvironmentError> {
+    let dir = find(Some(terraform))?.path;
+    let is_provider = |path: &PathBuf| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        name.starts_with("terraform-provider-aws") && which::which(path).is_ok()
+    };
+
+    entries(&dir).into_iter().find(is_provider).ok_or_else(|| {
+        let what = format!("{} has no executable provider", dir.display());
+        EnvironmentError::new(what, INSTALL)
     })
 }
 
