@@ -436,7 +436,12 @@ impl Session {
 
         let outcome = server::build(&request.reporting(on_step)).ok()?;
         line.clear();
-        let build = self.built_or_report(outcome)?;
+        let mut build = self.built_or_report(outcome)?;
+        if exercise.lab_server().is_some() {
+            // A lab isn't restarted on a save, so it reads the learner's latest files from here.
+            let dir = self.workspace.root().join(exercise.dir());
+            backlings_judge::set_env(&mut build.env, "BACKLINGS_LAB_DIR", dir);
+        }
 
         match self.server_test(exercise, sources) {
             Ok(test) => Some(Server::Exercise(build, test)),
