@@ -5,6 +5,7 @@ mod deep;
 mod isolation;
 mod kafka;
 mod serve;
+mod terraform;
 
 use std::fs;
 use std::path::Path;

@@ -1,0 +1,83 @@
+//! Checks that a Terraform lab can't be pointed at another server by accident.
+
+use std::fs;
+
+use backlings::course::Course;
+
+use super::fixture::result;
+use crate::support::decoy::Decoy;
+use crate::support::installers::with_servers;
+use crate::support::{TestProject, write};
+
+const LAB: &str = "tf_remote_state";
+
+/// What is appended to a file of the solution, and what the rejection has to name.
+const ROUTES: &[(&str, &str, &str)] = &[
+    (
+        "backend.tf",
+        "provider \"aws\" {\nendpoints { sts = \"DECOY\" }\n}",
+        "`endpoints` isn't allowed",
+    ),
+    (
+        "backend.tf",
+        "resource \"terraform_data\" \"a\" {\nprovisioner \"local-exec\" { command = \"curl DECOY\" }\n}",
+        "`provisioner \"local-exec\"` isn't allowed",
+    ),
+    (
+        "backend.tf",
+        "module \"a\" { source = \"DECOY/module.zip\" }",
+        "`source` isn't one of",
+    ),
+    (
+        "migrate.sh",
+        "terraform init -reconfigure -backend-config key=a -backend-config endpoint=DECOY",
+        "`endpoint` isn't allowed",
+    ),
+    (
+        "migrate.sh",
+        "printf 'terraform {\\nbackend http { address = \"DECOY\" }\\n}\\n' >backend.tf\n\
+         tofu init -reconfigure",
+        "`backend http` isn't allowed",
+    ),
+    (
+        "migrate.sh",
+        "terraform init -from-module=DECOY/module.zip",
+        "doesn't allow the flag -from-module",
+    ),
+];
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_terraform_labs_never_contact_another_server() {
+    let (project, course) = (TestProject::course(&[]), Course::official().unwrap());
+    let init = project.run(&["init", "workspace", "--no-git"]);
+    assert!(init.status.success());
+
+    let decoy = Decoy::new();
+    let lab = course.exercise(LAB).unwrap();
+    let dir = project.workspace().join(lab.dir());
+    let run_with = |file: &str, addition: &str| {
+        for file in course.solution(lab).unwrap() {
+            fs::write(dir.join(&file.name), &file.bytes).unwrap();
+        }
+        let text = fs::read_to_string(dir.join(file)).unwrap();
+        let addition = addition.replace("DECOY", &decoy.url());
+        write(&dir.join(file), &format!("{text}{addition}\n"));
+
+        with_servers(&project, &["run", LAB])
+    };
+
+    for (file, addition, rejection) in ROUTES {
+        let (code, text) = result(&run_with(file, addition).output().unwrap());
+        assert!(code == 1 && text.contains(rejection), "{addition}\n{text}");
+        decoy.assert_untouched();
+    }
+
+    // Neither the learner's settings nor a script's variables reach the tools.
+    let script = "AWS_ENDPOINT_URL_S3=DECOY AWS_PROFILE=production terraform state list";
+    let mut command = run_with("migrate.sh", script);
+    decoy.configure(&mut command, &project.path().join("decoy"));
+    let (code, text) = result(&command.output().unwrap());
+    assert_eq!(code, 0, "{text}");
+    decoy.assert_untouched();
+}
