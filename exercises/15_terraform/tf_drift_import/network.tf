@@ -1,0 +1,1 @@
+# The module in ./modules/network, for step 3.

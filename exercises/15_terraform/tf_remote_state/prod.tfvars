@@ -1,0 +1,3 @@
+environment    = "prod"
+cidr           = "10.0.0.0/16"
+retention_days = 365
