@@ -8,6 +8,7 @@ mod kubernetes;
 #[cfg(target_os = "linux")]
 mod monitoring;
 mod serve;
+mod terraform;
 
 use std::fs;
 use std::path::Path;
