@@ -52,6 +52,7 @@ CONDUIT_CHAPTERS = tuple(
     file.relative_to(ROOT).as_posix() for file in ROOT.glob("exercises/22_conduit/conduit_*.md")
 )
 LABS = ("crates/judge/src/labs/*",)
+OPERATIONS_LABS = (*LABS, "kit/toolbed/*", "tools/setup/operations.sh")
 PROJECTS = (
     "crates/judge/src/project/*",
     "crates/judge/src/toolchains/go/*",
@@ -104,9 +105,10 @@ DEEP_TESTS = (
     DeepTest("deep_labs_keep_kafka", owns=(*LABS, "tools/setup/kafka.sh")),
     DeepTest("deep_labs_are_private", owns=LABS),
     DeepTest("deep_labs_leak", owns=LABS),
-    DeepTest("deep_kubernetes", owns=("kit/kubebed/*", "crates/judge/src/labs/kubernetes/*"), uses=("kit/toolbed/*",)),
     DeepTest("deep_labs_without_rust", owns=("kit/labbed/*",), uses=LABS),
-    DeepTest("deep_monitoring_lab", owns=("kit/prombed/*",), uses=LABS),
+    DeepTest("deep_kubernetes", owns=("kit/kubebed/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_monitoring_lab", owns=("kit/prombed/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_terraform_labs", owns=("kit/tfbed/*",), uses=OPERATIONS_LABS),
     DeepTest(
         "deep_respd_matches_redis",
         owns=("kit/respd-api/*", "exercises/*/respd_*/tests.rs"),
