@@ -107,7 +107,7 @@ DEEP_TESTS = (
     DeepTest("deep_labs_leak", owns=LABS),
     DeepTest("deep_labs_without_rust", owns=("kit/labbed/*",), uses=LABS),
     DeepTest("deep_kubernetes", owns=("kit/kubebed/*",), uses=OPERATIONS_LABS),
-    DeepTest("deep_monitoring_lab", owns=("kit/prombed/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_prometheus_lab", owns=("kit/prombed/*",), uses=OPERATIONS_LABS),
     DeepTest("deep_terraform_labs", owns=("kit/tfbed/*",), uses=OPERATIONS_LABS),
     DeepTest(
         "deep_respd_matches_redis",

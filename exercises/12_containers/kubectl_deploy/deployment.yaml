@@ -11,7 +11,7 @@
 # 3. It gets DATABASE_URL from the Secret that the database team has created for the shop. They
 #    change its value from time to time, so don't copy it.
 # 4. While the database is unreachable, the pods keep running, but aren't ready.
-# 5. Port 80 of the Service `shop` leads to all three pods, at the port on which they listen, and
+# 5. Port 80 of the Service `shop` routes to all three pods, at the port on which they listen, and
 #    not to any other pod.
 # 6. A pod that isn't ready gets no requests.
 #

@@ -1,4 +1,4 @@
-# Port 80 of the Service `shop` leads to the shop's ready pods, and not to any other pod.
+# Port 80 of the Service `shop` routes to the shop's ready pods, and not to any other pod.
 #
 # The full statement is in deployment.yaml.
 

@@ -34,7 +34,7 @@ fn deployment_gets_its_currency_from_a_config_map() {
     );
     assert!(
         currency.from_config_map,
-        "CURRENCY doesn't come from a ConfigMap"
+        "CURRENCY doesn't come from a ConfigMap. A value in `env` overrides `envFrom`."
     );
 }
 

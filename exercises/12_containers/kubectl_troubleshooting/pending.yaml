@@ -14,7 +14,7 @@
 # 3. `mailer` runs with the mail server smtp.mail, and its root filesystem stays read-only.
 # 4. `thumbnails` runs with a memory limit of at most 512Mi.
 # 5. `search` runs, and still has a working HTTP liveness probe.
-# 6. Port 80 of the Services `cart` and `checkout` leads to both pods of the Deployment with the
+# 6. Port 80 of the Services `cart` and `checkout` routes to both pods of the Deployment with the
 #    same name. The pods still have a readiness probe for /readyz.
 #
 # Example: `backlings serve kubectl_troubleshooting` starts the cluster and applies your files.
@@ -24,7 +24,7 @@
 #    lab kubectl apply -f pending.yaml
 #
 # How it's tested: `kubectl apply` sends each file to a real control plane, and the tests check the
-# resulting pods and endpoints. A failure only shows the symptom, so do the diagnosis with `serve`.
+# resulting pods and endpoints. A failure shows the symptom, so do the diagnosis with `serve`.
 # What you change there doesn't count, so put every fix in your files.
 
 # TODO step 1: get these containers to start, and delete this line

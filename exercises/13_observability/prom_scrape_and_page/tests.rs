@@ -11,12 +11,16 @@ const INTERVAL: Seconds = 15;
 const END: Seconds = 40 * MINUTE;
 const SHOP: [&str; 3] = ["shop-1:8080", "shop-2:8080", "shop-3:8080"];
 
-/// Stands in for `rules.yml`, so that a mistake there only fails that file's part.
+/// Stands in for `rules.yml`, so that a mistake there only fails that file's part. It aggregates,
+/// as `ShopDown` has to, so it gets none of the targets' labels.
 const INSTANCE_DOWN: &str = r#"
 groups:
   - name: shop
     rules:
-      - { alert: InstanceDown, expr: 'up{job="shop"} == 0', for: 1m, labels: { severity: ticket } }
+      - alert: InstanceDown
+        expr: count(up{job="shop"} == 0) > 0
+        for: 1m
+        labels: { severity: ticket }
 "#;
 
 #[test]

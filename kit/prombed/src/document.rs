@@ -29,7 +29,7 @@ fn check_keys(value: &Value, parent: &str, allowed: &AllowedKeys) -> Result<(), 
             };
             let known = Vec::from_iter(known.split_whitespace()).join(", ");
             return Err(format!(
-                "{place} has the unknown key `{key}`. Check its spelling and indentation.\n\
+                "{place} has the key `{key}`, which is misspelled, misplaced or not supported here.\n\
                  To keep away from real systems, this lab only allows these keys there: {known}."
             ));
         }

@@ -19,7 +19,7 @@ const ALLOWED_KEYS: &AllowedKeys = &[
         "global",
         "scrape_interval scrape_timeout evaluation_interval external_labels",
     ),
-    ("alerting", "alertmanagers"),
+    ("alerting", "alertmanagers alert_relabel_configs"),
     (
         "alertmanagers",
         "static_configs scheme path_prefix api_version timeout",
@@ -27,11 +27,13 @@ const ALLOWED_KEYS: &AllowedKeys = &[
     (
         "scrape_configs",
         "job_name static_configs scheme metrics_path params scrape_interval scrape_timeout \
-         honor_labels honor_timestamps relabel_configs metric_relabel_configs",
+         honor_labels honor_timestamps relabel_configs metric_relabel_configs sample_limit \
+         label_limit target_limit",
     ),
     ("static_configs", "targets labels"),
     ("relabel_configs", RELABELING),
     ("metric_relabel_configs", RELABELING),
+    ("alert_relabel_configs", RELABELING),
 ];
 
 /// The scrape interval and timeout in the tests. With less, a busy machine misses too many scrapes.

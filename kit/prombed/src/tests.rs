@@ -30,7 +30,7 @@ fn assert_rejects<T>(parse: fn(&str) -> Result<T, String>, files: &[(&str, &str)
     let mock = Mock::new();
     for (key, text) in files {
         let error = parse(&mock.fill_in(text)).err().unwrap();
-        assert!(error.contains(&format!("unknown key `{key}`")), "{error}");
+        assert!(error.contains(&format!("has the key `{key}`")), "{error}");
     }
     mock.assert_untouched();
 }

@@ -49,7 +49,7 @@ receivers:
 
 #[test]
 #[ignore = "deep tier"]
-fn deep_monitoring_lab_pages_the_terminal_and_reaches_nothing_else() {
+fn deep_prometheus_lab_pages_the_terminal_and_reaches_nothing_else() {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git"]);
     let decoy = Decoy::new();
@@ -73,7 +73,7 @@ fn deep_monitoring_lab_pages_the_terminal_and_reaches_nothing_else() {
     };
 
     save("prometheus.yml", "remote_write: [{ url: 'http://DECOY' }]");
-    serve.wait_for_text("unknown key `remote_write`");
+    serve.wait_for_text("key `remote_write`");
     let elsewhere = format!("amtool --alertmanager.url={} alert query", decoy.url());
     assert_has(&lab(&elsewhere), "refused");
 

@@ -2,6 +2,7 @@
 
 mod alert_webhook;
 mod http;
+mod lab;
 mod monitoring;
 mod saves;
 mod web_client;
@@ -14,7 +15,7 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
-use backlings_course::{Course, Exercise, LabServer, PORT_VARIABLE, ServerTest, Utility};
+use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest, Utility};
 use backlings_judge::{
     Judge, JudgeError, Overrides, ServerBuild, Service, Sources, Verdict, project, server,
 };
@@ -90,7 +91,7 @@ enum Server {
 struct Sidecars<'a> {
     web_client_port: Option<u16>,
     monitor: Option<Monitor<'a>>,
-    /// Tells a monitoring lab where the pager is.
+    /// Tells a lab where the learner's files and the pager are.
     lab_env: Overrides,
 }
 
@@ -232,16 +233,11 @@ impl Session {
         let monitor = course
             .monitoring(stage)
             .map(|settings| Monitor::new(self, settings));
-        let lab_env = if stage.lab_server() == Some(LabServer::Prometheus) {
-            monitoring::prepare_lab(self).context("cannot listen for alerts")?
-        } else {
-            Overrides::new()
-        };
 
         Ok(Sidecars {
             web_client_port: client.transpose().context("cannot start the web client")?,
             monitor: monitor.transpose().context("cannot listen for alerts")?,
-            lab_env,
+            lab_env: lab::prepare(self)?,
         })
     }
 
@@ -450,12 +446,7 @@ impl Session {
 
         let outcome = server::build(&request.reporting(on_step)).ok()?;
         line.clear();
-        let mut build = self.built_or_report(outcome)?;
-        if exercise.lab_server().is_some() {
-            // A lab isn't restarted on a save, so it reads the learner's latest files from here.
-            let dir = self.workspace.root().join(exercise.dir());
-            backlings_judge::set_env(&mut build.env, "BACKLINGS_LAB_DIR", dir);
-        }
+        let build = self.built_or_report(outcome)?;
 
         match self.server_test(exercise, sources) {
             Ok(test) => Some(Server::Exercise(build, test)),

@@ -5,7 +5,7 @@ use std::thread;
 use backlings_base::supervise::Cancel;
 use backlings_base::text;
 use backlings_course::project::serving::Monitoring;
-use backlings_judge::{JudgeError, Overrides, set_env};
+use backlings_judge::JudgeError;
 use backlings_ops::monitoring::{Daemon, Prometheus, Rules, start_alertmanager};
 use backlings_ops::serve::scrape_ports;
 use backlings_ui::{Mark, sanitize};
@@ -15,18 +15,6 @@ use super::{QUIT_INTERVAL, Session, alert_webhook, http};
 /// How far each server's port is above the service's.
 const PROMETHEUS_OFFSET: u16 = 11;
 const ALERTMANAGER_OFFSET: u16 = 12;
-
-/// Starts the pager for a lab, which runs both servers itself. Returns the variables that tell the
-/// lab where the pager is, and where to reload the learner's files from.
-pub(super) fn prepare_lab(session: &Session) -> std::io::Result<Overrides> {
-    let pager_port = alert_webhook::start(session.style)?;
-    let dir = session.workspace.root().join(session.exercise.dir());
-
-    let mut env = Overrides::new();
-    set_env(&mut env, "BACKLINGS_PAGER_PORT", pager_port.to_string());
-    set_env(&mut env, "BACKLINGS_LAB_DIR", std::path::absolute(dir)?);
-    Ok(env)
-}
 
 /// Runs both servers next to a project, and reports their state.
 pub(super) struct Monitor<'a> {
