@@ -14,7 +14,8 @@
 # 6. Move the VPC and the subnets to `network.tf`, a module whose source is `./modules/network`. The
 #    subnets use `for_each`, with the zone's name as the key.
 # 7. Delete the subnet in `eu-west-1b`, which is no longer used.
-# 8. The VPC, the other subnets and the security group keep their IDs and their settings.
+# 8. The VPC, the other subnets and the security group keep their IDs, and every setting that no
+#    other rule changes.
 #
 # Example: if the plan has `~ retention_in_days = 90 -> 14`, then the retention is 90 days now, and
 # an apply would lower it to 14.

@@ -28,6 +28,15 @@ const CODE: [&str; 3] = [".rs", ".py", ".go"];
 /// An error is described within this many bytes. Any more are data.
 const MAX_MESSAGE_BYTES: usize = 4096;
 
+/// Where the values in a failure's message come from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Values {
+    /// A simulator has read them from the learner's files.
+    FromFiles,
+    /// They are the state of a real system, so a line that has one may be correct.
+    Observed,
+}
+
 /// Gives a frame to each failure that points to a line of the learner's but has none yet.
 pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut Verdict) {
     let dir = exercise.code_dir();
@@ -37,6 +46,11 @@ pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut V
     let is_data = |file: &&File| !exercise.edits_project() && !has_extension(&file.name, &CODE);
     let texts = Vec::from_iter(files.iter().filter(is_data).map(Text::new));
     let ignored_key = ignored_key(&verdict.notes, &texts);
+    let values = if exercise.lab_server().is_some() {
+        Values::Observed
+    } else {
+        Values::FromFiles
+    };
 
     for failure in &mut verdict.failures {
         if failure.trace.is_some() || failure.is_todo() {
@@ -47,7 +61,8 @@ pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut V
             .location
             .as_ref()
             .and_then(|it| frame_at(it, &dir, files));
-        let frame = panic.or_else(|| Some(find(failure, &texts).or(ignored_key)?.frame(&dir)));
+        let frame =
+            panic.or_else(|| Some(find(failure, &texts, values).or(ignored_key)?.frame(&dir)));
         let trace = frame.map(|frame| Trace {
             kind: TraceKind::Error,
             // The failure's message says what went wrong.
@@ -73,7 +88,7 @@ fn frame_at(location: &Location, dir: &str, files: &[File]) -> Option<Frame> {
 }
 
 /// Returns the line that a failure is about. No line is better than a wrong one.
-fn find<'t>(failure: &Failure, texts: &'t [Text]) -> Option<Line<'t>> {
+fn find<'t>(failure: &Failure, texts: &'t [Text], values: Values) -> Option<Line<'t>> {
     let message = &failure.message[..failure.message.floor_char_boundary(MAX_MESSAGE_BYTES)];
     let named_line = texts.iter().find_map(|text| {
         search::named_line(message, text)
@@ -95,10 +110,14 @@ fn find<'t>(failure: &Failure, texts: &'t [Text]) -> Option<Line<'t>> {
     if let Some(line) = search::syntax_error(message, &texts) {
         return Some(yaml::duplicate_key(message, line).unwrap_or(line));
     }
-    dockerfile::find(message, &texts)
+
+    let line = dockerfile::find(message, &texts)
         .or_else(|| terraform::find(message, &texts))
-        .or_else(|| yaml::find(message, &texts))
-        .or_else(|| search::offending_value(message, &texts))
+        .or_else(|| yaml::find(message, &texts));
+    if line.is_some() || values == Values::Observed {
+        return line;
+    }
+    search::offending_value(message, &texts)
 }
 
 fn has_extension(name: &str, extensions: &[&str]) -> bool {

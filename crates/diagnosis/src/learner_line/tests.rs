@@ -15,10 +15,22 @@ fn check(name: &str, source: &str, cases: &[(usize, &str)]) {
                 message: message.into(),
                 ..Failure::default()
             };
-            let found = find(&failure, &texts).map_or(0, |line| line.number);
+            let found = find(&failure, &texts, Values::FromFiles).map_or(0, |line| line.number);
             assert_eq!(found, expected, "{message}");
         }
     }
+}
+
+#[test]
+fn a_value_that_a_lab_observed_points_to_no_line() {
+    let texts = [Text::new(&File::new("main.tf", "cidr = \"10.0.0.0/16\"\n"))];
+    let failure = Failure {
+        message: "a rule is missing\nactual:   tcp 9090 from 10.0.0.0/16".into(),
+        ..Failure::default()
+    };
+
+    assert!(find(&failure, &texts, Values::FromFiles).is_some());
+    assert!(find(&failure, &texts, Values::Observed).is_none());
 }
 
 #[test]
