@@ -3,6 +3,7 @@
 mod dumb;
 
 use std::path::Path;
+use std::process::Command;
 
 use crate::support::fixtures::COURSE;
 use crate::support::pty::{Terminal, eventually};
@@ -160,7 +161,10 @@ fn enter_accepts_the_defaults_of_an_interview_plan_which_is_then_shown() {
 #[test]
 fn the_first_run_shows_a_task_and_offers_its_chapter() {
     let dir = tempfile::tempdir().unwrap();
-    let mut terminal = Terminal::spawn(dir.path(), &[]);
+    // The servers that later weeks need don't delay the first exercise.
+    let mut command = Command::new(env!("CARGO_BIN_EXE_backlings"));
+    command.env("BACKLINGS_SERVER_PATH", "");
+    let mut terminal = Terminal::run(dir.path(), command);
     let welcome = terminal.wait_for_text("Go ");
     for expected in [
         "save, and the tests run",

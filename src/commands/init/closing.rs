@@ -38,7 +38,7 @@ pub(super) fn print(
     }
     paragraphs.extend(notes.iter().map(|note| output::paragraph(note)));
 
-    let overview = overview(context)?;
+    let overview = overview(context, then)?;
     // Watch mode would cover the overview before the learner could read it.
     let waits_for_key = then == Then::Watch && !overview.is_empty();
     paragraphs.extend(overview);
@@ -83,7 +83,7 @@ fn other_roadmaps(context: &Context) -> Vec<String> {
 }
 
 /// Returns the paragraphs about the learner's interview plan and the missing servers.
-fn overview(context: &Context) -> anyhow::Result<Vec<Vec<String>>> {
+fn overview(context: &Context, then: Then) -> anyhow::Result<Vec<Vec<String>>> {
     let course = &context.course;
     let progress = context.store.progress();
 
@@ -93,7 +93,14 @@ fn overview(context: &Context) -> anyhow::Result<Vec<Vec<String>>> {
         let report = plan::Report::new(context, &guide, stored)?;
         paragraphs.push(plan::text::overview(&report));
     }
-    if let Some(waiting) = servers::waiting(course, progress) {
+
+    // A server that isn't needed for weeks shouldn't delay the first exercise.
+    let waiting = if then == Then::Watch {
+        servers::waiting_soon(course, progress)
+    } else {
+        servers::waiting(course, progress)
+    };
+    if let Some(waiting) = waiting {
         let summary = format!("{} You can start now and do that later.", waiting.summary());
         let notes = [summary].into_iter().chain(waiting.instructions());
         paragraphs.extend(notes.map(|it| output::paragraph(&it)));

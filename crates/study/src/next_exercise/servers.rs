@@ -9,6 +9,9 @@ use backlings_progress::Progress;
 use crate::note::Note;
 use crate::{roadmap_exercises, today};
 
+/// How much work ahead a missing server is worth an interruption. This is about two weeks.
+const NOTICE_MINUTES: u32 = 20 * 60;
+
 /// The pending exercises that need a server or a program which this machine doesn't have.
 pub struct Waiting<'c>(Vec<&'c Exercise>);
 
@@ -74,8 +77,11 @@ impl<'c> Waiting<'c> {
 }
 
 fn is_waiting(progress: &Progress, exercise: &Exercise) -> bool {
-    let name = &exercise.name;
-    !progress.is_done(name) && !progress.is_skipped(name) && missing_software(exercise).is_some()
+    is_pending(progress, exercise) && missing_software(exercise).is_some()
+}
+
+fn is_pending(progress: &Progress, exercise: &Exercise) -> bool {
+    !progress.is_done(&exercise.name) && !progress.is_skipped(&exercise.name)
 }
 
 fn amount(exercises: &[&Exercise]) -> String {
@@ -100,6 +106,23 @@ pub fn waiting<'c>(course: &'c Course, progress: &Progress) -> Option<Waiting<'c
     Waiting::among(progress, &followed(course, progress))
 }
 
+/// Like [`waiting`], but returns `None` until the learner is close to such an exercise.
+pub fn waiting_soon<'c>(course: &'c Course, progress: &Progress) -> Option<Waiting<'c>> {
+    let mut minutes_ahead = 0;
+    for exercise in followed(course, progress) {
+        if is_waiting(progress, exercise) {
+            return waiting(course, progress);
+        }
+        if is_pending(progress, exercise) {
+            minutes_ahead += exercise.minutes;
+        }
+        if minutes_ahead > NOTICE_MINUTES {
+            break;
+        }
+    }
+    None
+}
+
 /// Returns a short reminder for the start of watch mode. The whole course has optional labs for
 /// every server, so it only gets a note when the learner reaches one. Someone who hasn't passed
 /// anything yet has just been told by `init`.
@@ -108,7 +131,7 @@ pub fn reminder(course: &Course, progress: &Progress) -> Option<String> {
         return None;
     }
 
-    let waiting = waiting(course, progress)?;
+    let waiting = waiting_soon(course, progress)?;
     Some(format!(
         "{} `backlings roadmap` shows how.",
         waiting.summary()
