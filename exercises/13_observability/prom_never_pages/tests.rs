@@ -37,6 +37,7 @@ fn only_productions_pages_are_routed_to_the_pager() {
     for page in [
         MANY_ERRORS,
         "ServiceDown environment=production job=shop severity=page",
+        "ServiceDown environment=production job=search severity=page",
     ] {
         let page = Alert::new(page);
         let mut routes = config.timings(&page).into_iter();

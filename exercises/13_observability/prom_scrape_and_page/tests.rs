@@ -139,6 +139,16 @@ fn a_crash_loop_pages_once() {
 }
 
 #[test]
+fn no_group_is_evaluated_less_often() {
+    let interval = rules().longest_interval().unwrap_or(INTERVAL);
+    assert!(
+        interval <= INTERVAL,
+        "a group's `interval` overrides the evaluation interval\nexpected: 15s\nactual:   {}",
+        format_duration(interval)
+    );
+}
+
+#[test]
 #[ignore]
 fn serve_until_stopped() {
     prombed::serve(
@@ -173,12 +183,17 @@ fn minutes(start: u64, end: u64) -> Range<Seconds> {
     start * MINUTE..end * MINUTE
 }
 
-/// Returns the pages. Another job is there to mislead a rule that doesn't select the shop's.
-fn pages(downtime: Downtime<'_>, is_other_job_up: bool) -> Vec<Firing> {
+fn rules() -> RuleFile {
     let rules = RuleFile::read();
     if rules.alert_names() == ["InstanceDown"] {
         todo!("step 3: write ShopDown");
     }
+    rules
+}
+
+/// Returns the pages. Another job is there to mislead a rule that doesn't select the shop's.
+fn pages(downtime: Downtime<'_>, is_other_job_up: bool) -> Vec<Firing> {
+    let rules = rules();
 
     let mut history = History::new(END, INTERVAL, INTERVAL);
     for ((instance, zone), outages) in SHOP.iter().zip(["a", "a", "b"]).zip(downtime) {

@@ -176,8 +176,8 @@ impl Demand {
             Kind::Cdn | Kind::Blob => {
                 let max_hit = MAX_HIT * 100.0;
                 return format!(
-                    "Serve more of the reads from a cdn. If one with `hit={max_hit:.0}%` isn't \
-                     enough, put a second tier behind it."
+                    "Serve more of the reads from a cdn, or from two in a row if \
+                     `hit={max_hit:.0}%` isn't enough."
                 );
             }
             _ if is_too_much(self.hot_writes) => {

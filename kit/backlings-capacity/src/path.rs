@@ -145,7 +145,7 @@ impl Sheet {
         let cdn = components.find(|it| it.kind == Kind::Cdn && it.hit > 0.0)?;
         Some(format!(
             "needs a response from your own service, so `{}` can't serve it from a shared cache. \
-             Bypass the cdn, or use one without `hit`",
+             Bypass the cdn, or remove its `hit` so that it only forwards requests",
             cdn.name
         ))
     }

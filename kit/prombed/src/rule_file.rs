@@ -47,7 +47,7 @@ impl RuleFile {
     }
 
     /// Returns the longest evaluation interval that a group sets for itself.
-    pub(crate) fn longest_interval(&self) -> Option<Seconds> {
+    pub fn longest_interval(&self) -> Option<Seconds> {
         let intervals = self.groups().map(|group| time::setting(&group["interval"]));
         intervals.flatten().filter(|seconds| *seconds > 0).max()
     }
