@@ -71,10 +71,8 @@ impl Exercise {
     /// the part has rules of its own.
     pub fn text_up_to_first_part(&self, statement: &str, files: Option<&str>) -> Option<String> {
         let introduction = excerpt(statement, &self.rules_of_part(1))?.introduction;
-        Some(format!(
-            "{introduction}{}",
-            self.text_of_part(statement, 1, files)?
-        ))
+        let introduction = without_sections(introduction, &self.parts.first()?.sections);
+        Some(introduction + &self.text_of_part(statement, 1, files)?)
     }
 
     /// Returns the Markdown that says how to see a part work once it has passed.
@@ -193,6 +191,17 @@ fn section<'s>(statement: &'s str, title: &str) -> Option<&'s str> {
     Some(statement[start..end].trim_end())
 }
 
+/// Removes the sections with these titles, because a part's text repeats them.
+fn without_sections(introduction: &str, titles: &[String]) -> String {
+    let mut text = introduction.to_string();
+    for title in titles {
+        if let Some(repeated) = section(introduction, title) {
+            text = text.replacen(repeated, "", 1);
+        }
+    }
+    text
+}
+
 fn is_code_or_table(statement: &str, block: &Range<usize>) -> bool {
     let line_start = statement[..block.start].trim_end_matches(' ').len();
     let text = &statement[line_start..];
@@ -309,6 +318,14 @@ mod tests {
         assert_eq!(section(&statement, "Example"), Some(example));
         assert_eq!(section(&statement, "A call"), Some(call));
         assert_eq!(section(&statement, "Missing"), None);
+    }
+
+    #[test]
+    fn an_introduction_loses_the_sections_that_its_part_repeats() {
+        let introduction = "Write it.\n\nThe traffic:\n\n```\n1/s\n```\n\n";
+        let titles = ["The traffic".into(), "Example".into()];
+
+        assert_eq!(without_sections(introduction, &titles).trim(), "Write it.");
     }
 
     #[test]
