@@ -111,7 +111,8 @@ fn write(
 
 /// Says that a diff was rebased, or why it wasn't and what to do.
 fn outcome_lines(outcome: &Outcome<'_>, language: Language, style: &Style) -> Vec<String> {
-    let (exercise, name) = (&outcome.exercise.name, &outcome.name);
+    let exercise = &outcome.exercise.name;
+    let name = &outcome.name;
     let Err(Failure { error, remedy }) = &outcome.result else {
         return vec![format!("{} Rebased {name}", style.sign(Mark::Passed))];
     };

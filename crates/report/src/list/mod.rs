@@ -174,7 +174,11 @@ impl<'a> Listing<'a> {
         };
         // Scripts keep the single words, and a row for some of the parts already names those.
         let is_whole_in_terminal = portion.label.is_none() && stdout().is_terminal();
-        let credit = PassedParts::credited(progress, exercise).filter(|_| is_whole_in_terminal);
+        let credit = if is_whole_in_terminal {
+            PassedParts::credited(progress, exercise)
+        } else {
+            None
+        };
         let time_or_status = if portion.is_done {
             credit.map_or(Status::Done.name().into(), |it| it.to_string())
         } else if let Some(unfinished) = unfinished {
