@@ -78,7 +78,10 @@ pub(crate) fn first_error(kubectl: &Tool, args: &[&str]) -> Option<String> {
         if let Some((_, denial)) = line.split_once(" is forbidden: ") {
             child.kill().ok();
             child.wait().ok();
-            let denial = denial.split(" in the namespace ").next().unwrap_or_default();
+            let denial = denial
+                .split(" in the namespace ")
+                .next()
+                .unwrap_or_default();
             return Some(denial.replace("\\\"", "\""));
         }
         lines.push(line);

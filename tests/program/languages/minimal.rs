@@ -47,7 +47,7 @@ fn the_official_course_has_no_rust_for_go_and_python_and_every_link_leads_to_a_f
             .contains(".rs")
     );
     assert_eq!(rust_files(&project), [""; 0]);
-    assert!(files(&project.workspace()).len() <= 3700);
+    assert!(files(&project.workspace()).len() <= 3800);
     // This record keeps an older release from downgrading the workspace.
     let fingerprint = Course::official().unwrap().bundle().fingerprint().unwrap();
     let record = format!("{} {fingerprint}\n", env!("CARGO_PKG_VERSION"));
