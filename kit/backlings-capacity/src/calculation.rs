@@ -165,6 +165,8 @@ struct Parser<'a> {
     divisor: f64,
     /// Whether an operand is "per day".
     is_daily: bool,
+    /// Whether a sum has a term that is "per second" and a term that isn't.
+    has_mixed_sum: bool,
     notes: Vec<String>,
 }
 
@@ -179,6 +181,7 @@ impl<'a> Parser<'a> {
             is_in_divisor: false,
             divisor: 1.0,
             is_daily: false,
+            has_mixed_sum: false,
             notes: Vec::new(),
         };
         let mut quantity = parser.sum()?;
@@ -189,6 +192,9 @@ impl<'a> Parser<'a> {
         if parser.is_daily && measure == Measure::Storage {
             quantity.is_rate = true;
         } else if parser.is_daily && parser.divisor < MIN_SECONDS_PER_DAY {
+            if parser.has_mixed_sum {
+                return Err("a rate per day can't be added to a rate per second".into());
+            }
             quantity.value /= 86_400.0;
             quantity.is_rate = true;
         }
@@ -220,7 +226,9 @@ impl<'a> Parser<'a> {
     fn sum(&mut self) -> Result<Quantity, String> {
         let mut sum = self.product()?;
         while let Some(operator) = self.operator([Operator::Add, Operator::Subtract]) {
-            sum = operator.apply(sum, self.product()?)?;
+            let term = self.product()?;
+            self.has_mixed_sum |= term.is_rate != sum.is_rate;
+            sum = operator.apply(sum, term)?;
         }
         Ok(sum)
     }
@@ -431,7 +439,8 @@ mod tests {
             "350*100|350 (writes) * 100|1,008M / 86,400 x 3|3.024B / (24 * 3600)|30k + 2 * 2,500|\
              (300 + 50) * 100|(1 - 80%) * 175k|1e9 / 86400 * 3 = 35k (peak)|350 * ~100|\
              349 * 100 ~ 35k|0.035T / 1M|(7 * 5) thousand/s|140k / 4s|3.024B / 86400 s|\
-             3.024B requests/day|1,008M per day * 3|1,008M/day / (24 * 3600 s) * 3",
+             3.024B requests/day|1,008M per day * 3|1,008M/day / (24 * 3600 s) * 3|\
+             3B/day + 24M/day|864M/day / 86,400 + 25k/s",
         );
         assert_all(
             Measure::Storage,
@@ -474,6 +483,7 @@ mod tests {
             ("5 / 0", "zero"),
             ("1e999", "too large"),
             ("300-400", "range"),
+            ("1M/day + 500/s", "per day"),
             ("3,5k", "comma"),
             ("3 5k", "operator"),
             ("350 (writes) 100", "operator"),
