@@ -141,7 +141,12 @@ fn a_simulators_limitation_is_not_a_failed_attempt() {
         assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
         let history = fs::read_to_string(project.workspace().join(".backlings/history.jsonl"));
         let attempts = history.unwrap_or_default().matches("tests_failed").count();
-        (stdout(&output).contains("doesn't count"), attempts)
+
+        // A small screen only has room for the first note.
+        let shown = stdout(&output);
+        let first_note = shown.lines().find(|line| line.contains("The simulator"));
+        let says_uncounted = first_note.is_some_and(|note| note.contains("doesn't count"));
+        (says_uncounted, attempts)
     };
     assert_eq!(run("rare: true\n"), (true, 0));
     assert_eq!(run("skipped: true\n"), (true, 0));

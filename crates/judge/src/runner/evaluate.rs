@@ -10,6 +10,9 @@ use crate::context::plan::TestPlan;
 use crate::toolchains::rust::libtest::report::TestResult;
 use crate::{Failure, TestOutput, Verdict, VerdictKind};
 
+const NOT_JUDGED: &str =
+    "The simulator couldn't judge this file, so this run doesn't count as a failed attempt.";
+
 impl Verdict {
     /// Fills in the verdict from the results of a run. `expected` holds libtest's names for the
     /// required tests.
@@ -37,8 +40,8 @@ impl Verdict {
         let missing = self.add_test_results(&mut results, &selected, exercise);
 
         if self.hit_simulator_limit() {
-            self.notes
-                .push("The simulator couldn't judge this file, so this run doesn't count as a failed attempt.".into());
+            // A small screen keeps the first note.
+            self.notes.insert(0, NOT_JUDGED.into());
         }
         if results.stopped {
             let unfinished = selected
