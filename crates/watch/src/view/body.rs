@@ -381,7 +381,7 @@ fn remark(session: &Session, rows: usize) -> Option<Notice> {
         .or_else(|| starting_code_offer(session))
         .or_else(|| previous_stage_warning(session).filter(fits))
         .or_else(|| previous_stage_reminder(session))
-        .or_else(|| broken_part_remark(session).filter(fits))
+        .or_else(|| broken_part_remark(session))
 }
 
 /// Renders a run that has passed the exercise's own tests and is busy with the others.

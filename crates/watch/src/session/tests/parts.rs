@@ -235,6 +235,22 @@ fn pass_and_break_first_part(play: &mut TestSession, mut verdict: Verdict) {
 }
 
 #[test]
+fn a_long_failure_of_an_earlier_part_leaves_room_to_say_where_its_help_is() {
+    let (mut play, mut verdict) = halfway();
+    play.session.size.height = 10;
+    verdict.failures[0].message = "a line of the message\n".repeat(12);
+
+    pass_and_break_first_part(&mut play, verdict);
+    for words in [
+        "You are at part 2.",
+        "hints of part 1",
+        "a line of the message",
+    ] {
+        assert!(play.screen().contains(words), "{}", play.screen());
+    }
+}
+
+#[test]
 fn the_help_stays_on_the_current_part_when_an_earlier_one_breaks() {
     let (mut play, verdict) = halfway();
     let hint = |text: &str, part| Hint {
