@@ -45,7 +45,8 @@ fn update_workspace(context: &mut Context, dry_run: bool, yes: bool) -> anyhow::
         let command = invocation::task_command(context.workspace.root());
         setup::add_start_task(&context.workspace, &command)?;
         if !plan.changes.is_empty() {
-            lines.insert(0, "Applied these changes:".into());
+            let total = count(plan.changes.len(), "change");
+            lines.push(format!("Applied {total}. None of your work was lost."));
         }
     }
     output::lines(lines)?;

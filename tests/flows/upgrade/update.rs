@@ -48,7 +48,11 @@ fn a_dry_run_changes_nothing() {
 fn unmodified_files_are_replaced_and_new_exercises_are_added() {
     let project = TestProject::new(&[exercise("first", STUB)]);
     project.write_course(&[exercise("first", "// new"), exercise("second", STUB)]);
-    update(&project);
+    let output = update(&project);
+    assert!(
+        output.trim_end().ends_with("None of your work was lost."),
+        "{output}"
+    );
     assert!(
         fs::read_to_string(project.file("first"))
             .unwrap()

@@ -90,7 +90,7 @@ fn a_solved_exercise_still_passes_and_can_be_restored() {
         &progress,
     );
     let output = update(&project);
-    assert!(output.contains("the new stub's code differs"), "{output}");
+    assert!(output.contains("the new starting code in"), "{output}");
     assert!(project.is_done("ends"));
     assert!(!project.folder("ends").join("ends.rs.new").exists());
     let read = || fs::read_to_string(project.file("ends")).unwrap();

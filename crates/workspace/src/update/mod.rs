@@ -128,8 +128,7 @@ impl fmt::Display for Change {
                 let stub = paths::shown(format!("{STATE}/{BASE_COPIES}/{}", target.path));
                 write!(
                     f,
-                    "merge     {path} (keeps your code, although the new stub's code differs; \
-                     see {stub})"
+                    "keep      {path} (compare your code with the new starting code in {stub})"
                 )
             }
             Self::WriteAlongside(target) => {
