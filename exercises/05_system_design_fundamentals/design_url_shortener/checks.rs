@@ -73,7 +73,7 @@ fn require_pass(report: &Report, step: &str) {
         println!("see {SHEET}:{line}");
     }
     if !others.is_empty() {
-        println!("further problems: {}", others.len());
+        println!("This is the first of {} problems.", mistakes.len());
     }
     panic!("{}: {}", first.category, first.message);
 }
