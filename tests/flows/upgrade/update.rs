@@ -48,11 +48,7 @@ fn a_dry_run_changes_nothing() {
 fn unmodified_files_are_replaced_and_new_exercises_are_added() {
     let project = TestProject::new(&[exercise("first", STUB)]);
     project.write_course(&[exercise("first", "// new"), exercise("second", STUB)]);
-    let output = update(&project);
-    assert!(
-        output.trim_end().ends_with("None of your work was lost."),
-        "{output}"
-    );
+    update(&project);
     assert!(
         fs::read_to_string(project.file("first"))
             .unwrap()
@@ -475,8 +471,9 @@ fn changes_to_the_learners_files_are_listed_last() {
     project.write_course(&[changed, Exercise::answer("second")]);
     let text = stdout(&project.run(&["update"]));
     assert!(text.contains("second.rs"), "{text}");
-    assert!(
-        text.lines().last().unwrap().contains("first/first.rs"),
-        "{text}"
-    );
+
+    let mut lines = text.lines().rev();
+    let summary = lines.next().unwrap();
+    assert!(summary.starts_with("Applied 4 changes."), "{text}");
+    assert!(lines.next().unwrap().contains("first/first.rs"), "{text}");
 }
