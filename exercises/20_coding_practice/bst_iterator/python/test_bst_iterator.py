@@ -1,3 +1,4 @@
+from functools import partial
 from itertools import count
 
 from practice import (
@@ -42,17 +43,17 @@ def random_bst(rng, low, high):
     return TreeNode(key, random_bst(rng, low, key), random_bst(rng, key + 1, high))
 
 
-def counted_tree(levels):
+def counted_tree(levels, budget=1_000):
     reads = count(1)
 
     class CountedNode(TreeNode):
         def __getattribute__(self, name):
-            if next(reads) > 1_000:
-                raise OverBudget("read more than 1,000 node attributes")
+            if next(reads) > budget:
+                raise OverBudget(f"read more than {budget:,} node attributes")
             return super().__getattribute__(name)
 
     root = make_tree(levels)
-    for node in tree_nodes(root):
+    for node in filter(None, tree_nodes(root)):
         node.__class__ = CountedNode
     return root
 
@@ -79,4 +80,5 @@ class Tests(TestCase):
 
     def test_deep_left_leaning_tree_is_fast_enough(self):
         levels = [9_999] + [item for key in range(9_998, -1, -1) for item in (key, None)]
-        check(levels, [HAS_NEXT, NEXT] * 10_000, seconds=1)
+        build = partial(counted_tree, budget=300_000)
+        check(levels, [HAS_NEXT, NEXT] * 10_000, build, seconds=1)
