@@ -134,6 +134,9 @@ def summarize(verdict: Json, kind: str) -> str:
         if kind == "python":
             # A time limit can interrupt the code at any line.
             del failure["location"]
+        elif failure["location"]:
+            # If tests share the result of a lab's command, the line depends on which one ran it.
+            failure["location"] = re.sub(r"(tests\.rs)[:\d]+$", r"\1", failure["location"])
         if kind != "files":
             failure["message"] = re.sub(r"\w*\d\w*", "N", failure["message"].partition("\n")[0])
             failure.pop("details", None)
