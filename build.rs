@@ -38,7 +38,7 @@ fn course_files(root: &Path) -> Vec<(String, PathBuf)> {
         (backlings_exercises::DIR, PACKAGED_KIT)
     };
     assert!(
-        root.join(exercises).is_dir() && root.join(kit).join("seeded/src").is_dir(),
+        root.join(exercises).is_dir() && root.join(kit).join("testing/seeded/src").is_dir(),
         "the course is incomplete. If the packages were made from a checkout that has plain files \
          in place of symlinks, make them again from a clone with `core.symlinks=true`."
     );

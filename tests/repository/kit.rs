@@ -8,6 +8,7 @@ use std::{env, fs};
 
 use backlings::judge::{Toolchain, group_env};
 
+use super::kit_layout::crates;
 use super::{root, run, succeed};
 
 /// Returns a `cargo test` command that reuses the crates that `dev check` has built. On Unix, it
@@ -43,13 +44,10 @@ fn selected_crates() -> BTreeSet<String> {
 
     let manifest: toml::Table = include_str!("../../Cargo.toml").parse().unwrap();
     let members = manifest["workspace"]["members"].as_array().unwrap();
-    let crates: BTreeSet<String> = fs::read_dir(root().join("kit"))
-        .unwrap()
-        .map(Result::unwrap)
-        .filter(|entry| entry.path().join("Cargo.toml").is_file())
-        .map(|entry| entry.file_name().into_string().unwrap())
-        .filter(|name| name != "book" && name != "groups")
-        .filter(|name| !members.contains(&format!("kit/{name}").into()))
+    let crates: BTreeSet<String> = crates()
+        .into_iter()
+        .filter(|it| !members.contains(&it.dir().into()))
+        .map(|it| it.name)
         .collect();
     assert!(crates.contains("webcall"), "{crates:?}");
     crates

@@ -20,6 +20,7 @@ mod gateway;
 mod go_modules;
 mod install;
 mod kit;
+mod kit_layout;
 mod maps;
 mod markers;
 mod options_page;

@@ -63,7 +63,7 @@ fn value_after<'a>(label: &str, marker: &'a str, writers: &[&str]) -> &'a str {
 fn the_summary_of_a_design() {
     assert_written(
         markers::DESIGN_SUMMARY,
-        &["backlings-capacity/src/check.rs"],
+        &["testing/backlings-capacity/src/check.rs"],
     );
 }
 
@@ -72,20 +72,20 @@ fn unfinished_code() {
     assert_written(
         markers::TODO_PREFIX,
         &[
-            "learner-files/src/queries.rs",
-            "learner-files/src/sql.rs",
-            "shellbed/src/source.rs",
+            "testing/learner-files/src/queries.rs",
+            "testing/learner-files/src/sql.rs",
+            "labs/shellbed/src/source.rs",
         ],
     );
 }
 
 #[test]
 fn inputs_and_results() {
-    assert_written(markers::CONTEXT_LINE, &["counted/src/deadline.rs"]);
+    assert_written(markers::CONTEXT_LINE, &["testing/counted/src/deadline.rs"]);
 
     let assertions = [
-        "counted/src/expect.rs",
-        "shellbed/src/run.rs",
+        "testing/counted/src/expect.rs",
+        "labs/shellbed/src/run.rs",
         "python/practice_results.py",
         "go/check/check.go",
     ];
@@ -97,17 +97,23 @@ fn inputs_and_results() {
     );
 
     let got = format!("{} ", markers::GOT_LABEL);
-    assert_written(&format!("\n{got}"), &["labbed/src/lib.rs"]);
-    assert_written(&format!("  {got}"), &["ordersbed/src/invariants.rs"]);
+    assert_written(&format!("\n{got}"), &["labs/labbed/src/lib.rs"]);
+    assert_written(
+        &format!("  {got}"),
+        &["projects/ordersbed/src/invariants.rs"],
+    );
 
     // `expect!` writes the label and the value from separate strings.
     let value_start = markers::CAUGHT_PANIC.find(':').unwrap() + ":   ".len();
     let (label, value) = markers::CAUGHT_PANIC.split_at(value_start);
-    assert_written(&format!("\"{label}\""), &["counted/src/expect.rs"]);
-    assert_written(&format!("\"{value}{{message}}"), &["counted/src/expect.rs"]);
+    assert_written(&format!("\"{label}\""), &["testing/counted/src/expect.rs"]);
+    assert_written(
+        &format!("\"{value}{{message}}"),
+        &["testing/counted/src/expect.rs"],
+    );
 
     let status = format!("{}{{status}}", markers::ACTUAL_STATUS);
-    assert_written(&status, &["blackbox/src/response.rs"]);
+    assert_written(&status, &["services/blackbox/src/response.rs"]);
 }
 
 #[test]
@@ -115,9 +121,9 @@ fn text_that_varies_between_runs() {
     assert_written(
         markers::CASE_LINE,
         &[
-            "seeded/src/lib.rs",
-            "labbed/src/database.rs",
-            "labbed/src/redis.rs",
+            "testing/seeded/src/lib.rs",
+            "labs/labbed/src/database.rs",
+            "labs/labbed/src/redis.rs",
         ],
     );
 
@@ -125,20 +131,23 @@ fn text_that_varies_between_runs() {
     let transcript = markers::TRANSCRIPT.trim_start_matches('\n');
     assert_written(
         transcript,
-        &["loopback/src/client.rs", "ordersbed/src/trace.rs"],
+        &[
+            "testing/loopback/src/client.rs",
+            "projects/ordersbed/src/trace.rs",
+        ],
     );
     let trace = markers::SIMULATION_TRACE.trim_start_matches('\n');
-    assert_written(trace, &["netsim/src/sim.rs"]);
+    assert_written(trace, &["simulation/netsim/src/sim.rs"]);
 }
 
 #[test]
 fn time_limits() {
     let deadlines = [
-        "counted/src/deadline.rs",
-        "blackbox/src/http.rs",
-        "subprocess/src/readiness.rs",
-        "shellbed/src/run.rs",
-        "ordersbed/src/environment.rs",
+        "testing/counted/src/deadline.rs",
+        "services/blackbox/src/http.rs",
+        "services/subprocess/src/readiness.rs",
+        "labs/shellbed/src/run.rs",
+        "projects/ordersbed/src/environment.rs",
     ];
     assert_written(markers::TIMED_OUT, &deadlines);
     assert_written(markers::TIMEOUT_CONTEXT, &deadlines);
@@ -147,13 +156,13 @@ fn time_limits() {
         markers::PYTHON_TIME_LIMIT,
         &["python/practice_interpreter.py"],
     );
-    assert_written(markers::OPERATION_LIMIT, &["counted/src/counts.rs"]);
-    assert_written(markers::INFINITE_LOOP, &["counted/src/counts.rs"]);
-    assert_written(markers::BLOCKED, &["counted/src/deadline.rs"]);
+    assert_written(markers::OPERATION_LIMIT, &["testing/counted/src/counts.rs"]);
+    assert_written(markers::INFINITE_LOOP, &["testing/counted/src/counts.rs"]);
+    assert_written(markers::BLOCKED, &["testing/counted/src/deadline.rs"]);
 
     // A deadline's question mark is the first character of its context.
     let question = markers::INFINITE_LOOP.trim_end_matches('?');
-    assert_written(question, &["counted/src/deadline.rs"]);
+    assert_written(question, &["testing/counted/src/deadline.rs"]);
 }
 
 #[test]
@@ -161,18 +170,24 @@ fn endless_output() {
     assert_written(
         markers::ENDLESS_OUTPUT,
         &[
-            "learner-tests/src/run.rs",
-            "raftbed/src/process.rs",
-            "shellbed/src/run.rs",
-            "socketbed/src/receive.rs",
-            "subprocess/src/readiness.rs",
+            "projects/learner-tests/src/run.rs",
+            "projects/raftbed/src/process.rs",
+            "labs/shellbed/src/run.rs",
+            "services/socketbed/src/receive.rs",
+            "services/subprocess/src/readiness.rs",
         ],
     );
     assert_written(
         markers::ENDLESS_RESPONSE,
-        &["socketbed/src/receive.rs", "raftbed/src/sim/limits.rs"],
+        &[
+            "services/socketbed/src/receive.rs",
+            "projects/raftbed/src/sim/limits.rs",
+        ],
     );
-    assert_written(markers::OVERSIZED_RESPONSE, &["blackbox/src/http.rs"]);
+    assert_written(
+        markers::OVERSIZED_RESPONSE,
+        &["services/blackbox/src/http.rs"],
+    );
 }
 
 #[test]
@@ -180,41 +195,44 @@ fn simulators() {
     assert_written(
         markers::SIMULATOR_NOTE,
         &[
-            "simkit/src/note.rs",
-            "learner-files/src/notes.rs",
-            "raftbed/src/sim/report.rs",
+            "tool-sims/simkit/src/note.rs",
+            "testing/learner-files/src/notes.rs",
+            "projects/raftbed/src/sim/report.rs",
         ],
     );
-    assert_written(markers::SIMULATOR_LIMITATION, &["simkit/src/limitation.rs"]);
+    assert_written(
+        markers::SIMULATOR_LIMITATION,
+        &["tool-sims/simkit/src/limitation.rs"],
+    );
 }
 
 #[test]
 fn real_tools() {
-    assert_written(markers::RUNNING_COMMAND, &["toolbed/src/lib.rs"]);
+    assert_written(markers::RUNNING_COMMAND, &["labs/toolbed/src/lib.rs"]);
 }
 
 #[test]
 fn commands_that_reproduce_a_failure() {
-    assert_written(markers::SEED_COMMAND, &["seeded/src/lib.rs"]);
+    assert_written(markers::SEED_COMMAND, &["testing/seeded/src/lib.rs"]);
     assert_written(
         markers::SCENARIO_HEADING,
-        &["prodsim/src/incident/replay_hint.rs"],
+        &["simulation/prodsim/src/incident/replay_hint.rs"],
     );
     assert_written(
         markers::REPRODUCTION_HEADING,
-        &["blackbox/src/reproduce/mod.rs"],
+        &["services/blackbox/src/reproduce/mod.rs"],
     );
     assert_written(
         markers::REPRODUCTION_REMARK,
-        &["blackbox/src/reproduce/mod.rs"],
+        &["services/blackbox/src/reproduce/mod.rs"],
     );
     assert_each_written(
         markers::POINTERS,
         [
-            "seeded/src/lib.rs",
-            "raftbed/src/sim/report.rs",
-            "ordersbed/src/trace.rs",
-            "ordersbed/src/trace.rs",
+            "testing/seeded/src/lib.rs",
+            "projects/raftbed/src/sim/report.rs",
+            "projects/ordersbed/src/trace.rs",
+            "projects/ordersbed/src/trace.rs",
         ],
     );
 }
@@ -223,80 +241,116 @@ fn commands_that_reproduce_a_failure() {
 fn evidence_in_reports() {
     assert_each_written(
         markers::EVENT_LABELS,
-        ["gateway-api/src/report.rs", "raftbed/src/sim/report.rs"],
+        [
+            "projects/gateway-api/src/report.rs",
+            "projects/raftbed/src/sim/report.rs",
+        ],
     );
-    assert_written(markers::EVENT_LABELS[0], &["parcels-api/src/report.rs"]);
-    assert_each_written(markers::FINDING_LABELS, ["blackbox/src/compared.rs"; 4]);
+    assert_written(
+        markers::EVENT_LABELS[0],
+        &["projects/parcels-api/src/report.rs"],
+    );
+    assert_each_written(
+        markers::FINDING_LABELS,
+        ["services/blackbox/src/compared.rs"; 4],
+    );
 
     let fault = format!("\"{}", markers::INJECTED_FAULT);
-    assert_written(&fault, &["ordersbed/src/call.rs"]);
+    assert_written(&fault, &["projects/ordersbed/src/call.rs"]);
 }
 
 #[test]
 fn labels_in_reports() {
     let protocols = [
-        "socketbed/src/receive.rs",
-        "httpd-api/src/expect.rs",
-        "respd-api/src/client.rs",
+        "services/socketbed/src/receive.rs",
+        "projects/httpd-api/src/expect.rs",
+        "projects/respd-api/src/client.rs",
     ];
     assert_written(markers::EXPECTED_LABEL, &protocols);
     assert_written(markers::RECEIVED_LABEL, &protocols);
     assert_written(
         markers::ACTUAL_LABEL,
         &[
-            "conduit-system/src/routes/faults.rs",
-            "gateway-api/src/gateway.rs",
+            "projects/conduit-system/src/routes/faults.rs",
+            "projects/gateway-api/src/gateway.rs",
         ],
     );
 
-    assert_written(markers::WRONG_PORT, &["subprocess/src/readiness.rs"]);
-    assert_written(markers::REQUEST_LABEL, &["blackbox/src/report.rs"]);
-    assert_written(markers::PROCESS_LABEL, &["blackbox/src/report.rs"]);
-    assert_written(markers::EMPTY_LOG, &["blackbox/src/report.rs"]);
-    assert_written(markers::RESPONSE_LABEL, &["blackbox/src/report.rs"]);
-    assert_written(markers::LOG_TAIL_LABEL, &["blackbox/src/report.rs"]);
+    assert_written(
+        markers::WRONG_PORT,
+        &["services/subprocess/src/readiness.rs"],
+    );
+    assert_written(markers::REQUEST_LABEL, &["services/blackbox/src/report.rs"]);
+    assert_written(markers::PROCESS_LABEL, &["services/blackbox/src/report.rs"]);
+    assert_written(markers::EMPTY_LOG, &["services/blackbox/src/report.rs"]);
+    assert_written(
+        markers::RESPONSE_LABEL,
+        &["services/blackbox/src/report.rs"],
+    );
+    assert_written(
+        markers::LOG_TAIL_LABEL,
+        &["services/blackbox/src/report.rs"],
+    );
     assert_written(
         markers::LOG_LABEL,
         &[
-            "blackbox/src/report.rs",
-            "socketbed/src/report.rs",
-            "gateway-api/src/report.rs",
-            "ordersbed/src/trace.rs",
-            "raftbed/src/sim/report.rs",
+            "services/blackbox/src/report.rs",
+            "services/socketbed/src/report.rs",
+            "projects/gateway-api/src/report.rs",
+            "projects/ordersbed/src/trace.rs",
+            "projects/raftbed/src/sim/report.rs",
         ],
     );
 }
 
 #[test]
 fn traffic_and_asides_in_reports() {
-    assert_written(markers::TRAFFIC_LABEL, &["socketbed/src/report.rs"]);
-    assert_written(markers::CLIENT_SENDS, &["gateway-api/src/pending.rs"]);
+    assert_written(
+        markers::TRAFFIC_LABEL,
+        &["services/socketbed/src/report.rs"],
+    );
+    assert_written(
+        markers::CLIENT_SENDS,
+        &["projects/gateway-api/src/pending.rs"],
+    );
 
     // `socketbed` writes the client's name and its action from separate strings.
     let action = markers::CLIENT_SENDS.trim_start();
-    assert_written(&format!("\"{action}{{}}\""), &["socketbed/src/report.rs"]);
+    assert_written(
+        &format!("\"{action}{{}}\""),
+        &["services/socketbed/src/report.rs"],
+    );
 
     let nothing = format!("\"{}\"", markers::NOTHING_RECEIVED);
-    assert_written(&nothing, &["socketbed/src/receive.rs"]);
+    assert_written(&nothing, &["services/socketbed/src/receive.rs"]);
 
     assert_each_written(
         markers::ASIDE_LABELS,
         [
-            "gateway-api/src/report.rs",
-            "httpd-api/src/expect.rs",
-            "blackbox/src/report.rs",
-            "socketbed/src/report.rs",
-            "ordersbed/src/trace.rs",
-            "subprocess/src/stacks.rs",
+            "projects/gateway-api/src/report.rs",
+            "projects/httpd-api/src/expect.rs",
+            "services/blackbox/src/report.rs",
+            "services/socketbed/src/report.rs",
+            "projects/ordersbed/src/trace.rs",
+            "services/subprocess/src/stacks.rs",
         ],
     );
 }
 
 #[test]
 fn hangs_and_exits() {
-    assert_written(markers::STACKS_LABEL, &["subprocess/src/stacks.rs"]);
-    assert_written(markers::BUSY_PROGRAM, &["subprocess/src/stacks.rs"]);
-    assert_written(markers::EXIT_STATUS, &["subprocess/src/process.rs"]);
+    assert_written(
+        markers::STACKS_LABEL,
+        &["services/subprocess/src/stacks.rs"],
+    );
+    assert_written(
+        markers::BUSY_PROGRAM,
+        &["services/subprocess/src/stacks.rs"],
+    );
+    assert_written(
+        markers::EXIT_STATUS,
+        &["services/subprocess/src/process.rs"],
+    );
 }
 
 #[test]
@@ -305,17 +359,24 @@ fn exceeded_limits() {
     let python = "python/practice_budgets.py";
     assert_written(
         markers::CPU_TIME,
-        &["counted/src/deadline.rs", "subprocess/src/readiness.rs", go],
+        &[
+            "testing/counted/src/deadline.rs",
+            "services/subprocess/src/readiness.rs",
+            go,
+        ],
     );
     assert_written(markers::GO_TIME_LIMIT, &[go]);
     assert_written(markers::TOO_SLOW, &["python/practice_interpreter.py", go]);
-    assert_written(markers::STEP_LIMIT, &["counted/src/budget.rs"]);
-    assert_written(markers::QUERY_LIMIT, &["sqlcheck/src/questions.rs"]);
+    assert_written(markers::STEP_LIMIT, &["testing/counted/src/budget.rs"]);
+    assert_written(markers::QUERY_LIMIT, &["testing/sqlcheck/src/questions.rs"]);
     assert_written(markers::ALLOCATION_LIMIT, &[python, go]);
-    assert_written(markers::CALL_LIMIT, &[python, "awssim/src/faults.rs"]);
+    assert_written(
+        markers::CALL_LIMIT,
+        &[python, "tool-sims/awssim/src/faults.rs"],
+    );
     assert_written(markers::READ_LIMIT, &[python]);
 
-    let assertions = ["counted/src/expect.rs", "go/check/check.go"];
+    let assertions = ["testing/counted/src/expect.rs", "go/check/check.go"];
     let bound = value_after("expected: ", markers::UPPER_BOUND, &assertions);
     assert_written(&format!("\"{bound}\""), &assertions);
 
@@ -334,24 +395,33 @@ fn exceeded_limits() {
 fn missing_results() {
     assert_written(
         markers::ANY_TIMEOUT,
-        &["socketbed/src/client.rs", "socketbed/src/receive.rs"],
+        &[
+            "services/socketbed/src/client.rs",
+            "services/socketbed/src/receive.rs",
+        ],
     );
     assert_written(markers::NO_RETURN, &["go/problem/limits.go"]);
     assert_written(
         markers::NO_RESPONSE,
-        &["blackbox/src/request.rs", "awssim/src/faults.rs"],
+        &[
+            "services/blackbox/src/request.rs",
+            "tool-sims/awssim/src/faults.rs",
+        ],
     );
     assert_written(
         markers::CLOSED_CONNECTION,
         &[
-            "blackbox/src/http.rs",
-            "loopback/src/client.rs",
-            "socketbed/src/receive.rs",
+            "services/blackbox/src/http.rs",
+            "testing/loopback/src/client.rs",
+            "services/socketbed/src/receive.rs",
         ],
     );
     assert_written(
         markers::ANY_EXIT,
-        &["subprocess/src/process.rs", "shellbed/src/run.rs"],
+        &[
+            "services/subprocess/src/process.rs",
+            "labs/shellbed/src/run.rs",
+        ],
     );
 
     let deadlock = format!("\"{}: ", markers::DEADLOCK);
@@ -363,8 +433,11 @@ fn missing_results() {
 
 #[test]
 fn coarse_results_and_crashes() {
-    assert_written(markers::EXPECTED_STATUS, &["blackbox/src/response.rs"]);
-    assert_written(markers::WRONG_EXIT_STATUS, &["shellbed/src/run.rs"]);
+    assert_written(
+        markers::EXPECTED_STATUS,
+        &["services/blackbox/src/response.rs"],
+    );
+    assert_written(markers::WRONG_EXIT_STATUS, &["labs/shellbed/src/run.rs"]);
     assert_written(
         markers::PYTHON_EXCEPTION,
         &["python/practice_interpreter.py"],
@@ -377,12 +450,15 @@ fn coarse_results_and_crashes() {
     let panic = format!("{}: {{message}}", markers::RUST_PANIC);
     assert_written(
         &panic,
-        &["counted/src/expect.rs", "prodsim/src/cluster/ingress.rs"],
+        &[
+            "testing/counted/src/expect.rs",
+            "simulation/prodsim/src/cluster/ingress.rs",
+        ],
     );
 
     // The kits write the label, and each language spells the value.
     let assertions = [
-        "counted/src/expect.rs",
+        "testing/counted/src/expect.rs",
         "python/practice_results.py",
         "go/check/check.go",
     ];
@@ -398,9 +474,12 @@ fn coarse_results_and_crashes() {
 fn errors_in_any_configuration_file() {
     assert_written(
         markers::LINE_REFERENCE,
-        &["plansim/src/syntax.rs", "prodsim/src/handover/file.rs"],
+        &[
+            "tool-sims/plansim/src/syntax.rs",
+            "simulation/prodsim/src/handover/file.rs",
+        ],
     );
-    assert_written(markers::UNKNOWN_KEY, &["learner-files/src/keys.rs"]);
+    assert_written(markers::UNKNOWN_KEY, &["testing/learner-files/src/keys.rs"]);
 
     let comparison = format!(
         "{}{{expected:?}},{}",
@@ -410,41 +489,47 @@ fn errors_in_any_configuration_file() {
     assert_written(
         &comparison,
         &[
-            "clustersim/src/cluster/autoscaler.rs",
-            "counted/src/problem.rs",
+            "tool-sims/clustersim/src/cluster/autoscaler.rs",
+            "testing/counted/src/problem.rs",
         ],
     );
 
     assert_each_written(
         markers::SUGGESTIONS,
         [
-            "simkit/src/yaml/node.rs",
-            "cisim/src/github/runs_on.rs",
-            "clustersim/src/manifests.rs",
-            "simkit/src/yaml/node.rs",
-            "awssim/src/lambda/mappings.rs",
-            "clustersim/src/route.rs",
+            "tool-sims/simkit/src/yaml/node.rs",
+            "tool-sims/cisim/src/github/runs_on.rs",
+            "tool-sims/clustersim/src/manifests.rs",
+            "tool-sims/simkit/src/yaml/node.rs",
+            "tool-sims/awssim/src/lambda/mappings.rs",
+            "tool-sims/clustersim/src/route.rs",
         ],
     );
 }
 
 #[test]
 fn errors_in_yaml() {
-    assert_written(markers::DUPLICATE_KEY, &["simkit/src/yaml/load.rs"]);
+    assert_written(
+        markers::DUPLICATE_KEY,
+        &["tool-sims/simkit/src/yaml/load.rs"],
+    );
     for error in markers::NODE_ERRORS {
-        assert_written(&format!("\"{error}"), &["simkit/src/yaml/node.rs"]);
+        assert_written(
+            &format!("\"{error}"),
+            &["tool-sims/simkit/src/yaml/node.rs"],
+        );
     }
 
     let object = format!("{{name:?}}{}", markers::INVALID_OBJECT);
-    assert_written(&object, &["clustersim/src/validate/mod.rs"]);
+    assert_written(&object, &["tool-sims/clustersim/src/validate/mod.rs"]);
     let kind = format!(
         "{}{{kind:?}}{}",
         markers::UNKNOWN_KIND,
         markers::KIND_VERSION
     );
-    assert_written(&kind, &["clustersim/src/kinds.rs"]);
+    assert_written(&kind, &["tool-sims/clustersim/src/kinds.rs"]);
     let rule = format!("{}{{name}}{}", markers::RULE_GROUP, markers::RULE_NUMBER);
-    assert_written(&rule, &["promsim/src/rules/file.rs"]);
+    assert_written(&rule, &["tool-sims/promsim/src/rules/file.rs"]);
 
     assert_written(
         markers::WRONG_TARGET_PORT,
@@ -458,12 +543,21 @@ fn errors_in_yaml() {
 
 #[test]
 fn errors_in_terraform_and_dockerfiles() {
-    assert_written(markers::DECLARED_TWICE, &["plansim/src/config.rs"]);
+    assert_written(
+        markers::DECLARED_TWICE,
+        &["tool-sims/plansim/src/config.rs"],
+    );
     let function = format!("{{name}}{} ", markers::FAILED_FUNCTION);
-    assert_written(&function, &["plansim/src/functions/mod.rs"]);
+    assert_written(&function, &["tool-sims/plansim/src/functions/mod.rs"]);
 
-    assert_written(markers::FAILED_INSTRUCTION, &["buildsim/src/error.rs"]);
-    assert_written(markers::FAILED_EXEC, &["buildsim/src/shell/mod.rs"]);
+    assert_written(
+        markers::FAILED_INSTRUCTION,
+        &["tool-sims/buildsim/src/error.rs"],
+    );
+    assert_written(
+        markers::FAILED_EXEC,
+        &["tool-sims/buildsim/src/shell/mod.rs"],
+    );
     let tests = ["../exercises/12_containers/docker_multistage/tests.rs"];
     assert_written(markers::CACHE_MISS, &tests);
     assert_written(markers::FAILED_HEALTH_CHECK, &tests);

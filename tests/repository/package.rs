@@ -44,7 +44,7 @@ fn the_packaged_kit_links_to_every_file_of_the_kit() {
     super::files(".package/kit", &mut links);
     let mut originals = std::collections::BTreeSet::new();
     super::files("kit", &mut originals);
-    assert!(originals.contains("kit/seeded/Cargo.toml"));
+    assert!(originals.contains("kit/testing/seeded/Cargo.toml"));
     let link_to =
         |path: &String| format!(".package/{}", path.replace("Cargo.toml", "manifest.toml"));
     links.extend(originals.iter().map(link_to));

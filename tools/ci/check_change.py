@@ -41,7 +41,7 @@ def describe(plan: Plan, unaffected: list[str]) -> str:
         "References": [label(check) for check in plan.references],
         "Sampled parts": [str(check) for check in plan.divided_stages],
         "Deep tests": [test.prefix for test in plan.deep_tests],
-        "Kit crates": [crate.removeprefix("kit/") for crate in plan.kit_crates],
+        "Kit crates": [crate.rpartition("/")[2] for crate in plan.kit_crates],
         "Left out": plan.left_out,
         "Skipped as unaffected": summarize(unaffected),
     }

@@ -2,6 +2,7 @@
 
 import argparse
 import sys
+from pathlib import Path
 
 from commands import (
     Command,
@@ -29,7 +30,7 @@ def rust_commands(crates: list[str]) -> list[Command]:
 
     members = [crate for crate in crates if crate in workspace_crates()]
     if members:
-        packages = [f"--package={crate.removeprefix('kit/')}" for crate in members]
+        packages = [f"--package={Path(crate).name}" for crate in members]
         lints = ("-Dwarnings", "-Dclippy::match_bool")
         commands.append(("cargo", "clippy", "--locked", "--all-targets", *packages, "--", *lints))
         commands.append(("cargo", "test", "--locked", "--no-fail-fast", *packages))
@@ -44,13 +45,15 @@ def rust_commands(crates: list[str]) -> list[Command]:
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="tools/ci/kit", description=__doc__)
-    parser.add_argument("crates", nargs="*", metavar="CRATE", help="a crate's directory in kit")
+    parser.add_argument("crates", nargs="*", metavar="CRATE", help="a crate's name")
     options = parser.parse_args()
 
-    crates = [f"kit/{name.removeprefix('kit/').rstrip('/')}" for name in options.crates]
-    for crate in crates:
-        if crate not in kit_crates():
-            parser.error(f"{crate} isn't one of the kit's Rust crates; kit/README.md lists them")
+    directories = {Path(crate).name: crate for crate in kit_crates()}
+    names = [Path(crate).name for crate in options.crates]
+    for name in names:
+        if name not in directories:
+            parser.error(f"{name} isn't one of the kit's Rust crates; kit/README.md lists them")
+    crates = [directories[name] for name in names]
 
     commands = rust_commands(crates or kit_crates())
     if not crates:

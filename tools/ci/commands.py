@@ -7,6 +7,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterable
+from pathlib import Path
 
 from course import ROOT, Exercise, Kind, Language
 from plan import Depth, ExerciseCheck
@@ -30,7 +31,7 @@ def reference_command(stages: Iterable[Exercise], language: Language) -> Command
 
 def registry_kit_command(crates: Iterable[str]) -> Command:
     """Returns the command that lints and tests kit crates outside the workspace."""
-    names = ",".join(crate.removeprefix("kit/") for crate in crates)
+    names = ",".join(Path(crate).name for crate in crates)
     test = deep_test_command("repository", REGISTRY_KIT_TEST)
     return ("env", f"BACKLINGS_KIT_CRATES={names}", *test)
 

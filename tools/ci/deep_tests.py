@@ -52,7 +52,7 @@ CONDUIT_CHAPTERS = tuple(
     file.relative_to(ROOT).as_posix() for file in ROOT.glob("exercises/22_conduit/conduit_*.md")
 )
 LABS = ("crates/judge/src/labs/*",)
-OPERATIONS_LABS = (*LABS, "kit/toolbed/*", "tools/setup/operations.sh")
+OPERATIONS_LABS = (*LABS, "kit/labs/toolbed/*", "tools/setup/operations.sh")
 PROJECTS = (
     "crates/judge/src/project/*",
     "crates/judge/src/toolchains/go/*",
@@ -79,20 +79,20 @@ DEEP_TESTS = (
     DeepTest(
         "deep_shell",
         owns=(
-            "kit/shellbed/*",
+            "kit/labs/shellbed/*",
             "crates/judge/src/context/untrusted/*",
             "crates/judge/src/pipeline/self_test/*",
             "crates/judge/src/pipeline/submission.rs",
         ),
     ),
-    DeepTest("deep_no_proc", owns=("kit/subprocess/*",)),
+    DeepTest("deep_no_proc", owns=("kit/services/subprocess/*",)),
     DeepTest(
         "deep_samples",
         owns=(*CONDUIT_CHAPTERS, "*/conduit_health/starter/*", "tools/checks/samples.py"),
     ),
     DeepTest(
         "deep_cross",
-        owns=("Cargo.*", "build.rs", "crates/base/*", "kit/subprocess/*", "tools/cross/*"),
+        owns=("Cargo.*", "build.rs", "crates/base/*", "kit/services/subprocess/*", "tools/cross/*"),
         uses=("src/*", "crates/*", "tests/*.rs"),
     ),
     DeepTest(
@@ -105,36 +105,36 @@ DEEP_TESTS = (
     DeepTest("deep_labs_keep_kafka", owns=(*LABS, "tools/setup/kafka.sh")),
     DeepTest("deep_labs_are_private", owns=LABS),
     DeepTest("deep_labs_leak", owns=LABS),
-    DeepTest("deep_labs_without_rust", owns=("kit/labbed/*",), uses=LABS),
-    DeepTest("deep_kubernetes", owns=("kit/kubebed/*",), uses=OPERATIONS_LABS),
-    DeepTest("deep_prometheus_lab", owns=("kit/prombed/*",), uses=OPERATIONS_LABS),
-    DeepTest("deep_terraform_labs", owns=("kit/tfbed/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_labs_without_rust", owns=("kit/labs/labbed/*",), uses=LABS),
+    DeepTest("deep_kubernetes", owns=("kit/labs/kubebed/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_prometheus_lab", owns=("kit/labs/prombed/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_terraform_labs", owns=("kit/labs/tfbed/*",), uses=OPERATIONS_LABS),
     DeepTest(
         "deep_respd_matches_redis",
-        owns=("kit/respd-api/*", "exercises/*/respd_*/tests.rs"),
-        uses=("kit/socketbed/*",),
+        owns=("kit/projects/respd-api/*", "exercises/*/respd_*/tests.rs"),
+        uses=("kit/services/socketbed/*",),
     ),
     DeepTest(
         "deep_gateway_matches_nginx",
         owns=(
-            "kit/gateway-api/*",
+            "kit/projects/gateway-api/*",
             "exercises/24_from_scratch/gateway_*/tests.rs",
             "tools/checks/nginx_gateway.py",
         ),
     ),
-    DeepTest("deep_sql_matches_postgres", owns=("kit/sqlcheck/*", "*/sql_first_select/shop.sql")),
+    DeepTest("deep_sql_matches_postgres", owns=("kit/testing/sqlcheck/*", "*/sql_first_select/shop.sql")),
     DeepTest("deep_go_settings", owns=PROJECTS),
     DeepTest("deep_projects_pass_in_python", owns=PROJECTS),
     DeepTest("deep_projects_pass_in_go", owns=(*PROJECTS, "tools/setup/go.sh")),
     DeepTest("deep_go_reference_opens", owns=("solutions/22_conduit/*/go.diff",)),
     DeepTest(
         "deep_orders_is_isolated",
-        owns=("kit/ordersbed/*", "kit/awssim/*", "tools/checks/orders_*", "tools/checks/moto_*"),
+        owns=("kit/projects/ordersbed/*", "kit/tool-sims/awssim/*", "tools/checks/orders_*", "tools/checks/moto_*"),
     ),
-    DeepTest("deep_orders_references", uses=("kit/ordersbed/*",)),
+    DeepTest("deep_orders_references", uses=("kit/projects/ordersbed/*",)),
     DeepTest(
         "deep_raft",
-        owns=("kit/raftbed/*", "solutions/projects/raftkv/*", "tools/checks/raft_*"),
+        owns=("kit/projects/raftbed/*", "solutions/projects/raftkv/*", "tools/checks/raft_*"),
         uses=("*/variants/raftkv_*",),
     ),
     DeepTest(
@@ -150,14 +150,14 @@ DEEP_TESTS = (
     DeepTest(
         "deep_traces",
         owns=("crates/diagnosis/src/traces/*", "*/sitecustomize.py", "*/stack_dumps.rs"),
-        uses=("kit/subprocess/*",),
+        uses=("kit/services/subprocess/*",),
     ),
-    DeepTest("deep_output", owns=("kit/subprocess/*",), uses=("kit/socketbed/*", "kit/raftbed/*")),
+    DeepTest("deep_output", owns=("kit/services/subprocess/*",), uses=("kit/services/socketbed/*", "kit/projects/raftbed/*")),
     DeepTest(
         "deep_advice",
         owns=("*/advice/*", "*/remedy/*", "*/mistakes/symptoms.rs", "*/diagnosis/src/choice.rs"),
     ),
-    DeepTest("deep_typed_text", owns=("kit/learner-files/*",)),
+    DeepTest("deep_typed_text", owns=("kit/testing/learner-files/*",)),
     DeepTest("deep_flask_build", owns=("exercises/22_conduit/*/starter/python.diff",)),
     DeepTest("deep_browser", owns=("crates/report/*", "kit/book/*")),
     DeepTest("deep_neovim", owns=("crates/ui/src/editor/*", "*/real_editors.rs")),
@@ -168,16 +168,16 @@ DEEP_TESTS = (
     DeepTest(
         "deep_monitoring",
         owns=("crates/ops/src/monitoring.rs", "*/pager.rs"),
-        uses=("kit/conduit-system/*",),
+        uses=("kit/projects/conduit-system/*",),
     ),
-    DeepTest("deep_worker_role", owns=("kit/conduit-system/src/serve.rs",)),
+    DeepTest("deep_worker_role", owns=("kit/projects/conduit-system/src/serve.rs",)),
     DeepTest("deep_references"),
     DeepTest("deep_first_conduit_stage"),
     DeepTest("deep_variant_of_httpd", owns=("*/variants/httpd_*", "exercises/*/httpd_*/tests.rs")),
     DeepTest(
         "deep_variant_of_raftkv",
         owns=("*/variants/raftkv_*", "exercises/*/raftkv_*/tests.rs"),
-        uses=("kit/raftbed/*",),
+        uses=("kit/projects/raftbed/*",),
     ),
     DeepTest("deep_variant_of_conduit_limits", owns=("*/variants/conduit_limits/*",)),
     DeepTest("deep_flask_sample"),
@@ -191,17 +191,17 @@ DEEP_TESTS = (
     DeepTest(
         "deep_parcels",
         owns=("solutions/projects/parcels/*", "tests/repository/parcels/*"),
-        uses=("kit/kafkabed/*", "kit/parcels-api/*"),
+        uses=("kit/services/kafkabed/*", "kit/projects/parcels-api/*"),
         runs_in_ci=False,
     ),
     DeepTest("deep_production", uses=PROJECTS, runs_in_ci=False),
     DeepTest("deep_server_stages", runs_in_ci=False),
     DeepTest(
-        "deep_incidents", owns=("kit/prodsim/*", "crates/ops/src/evidence/*"), runs_in_ci=False
+        "deep_incidents", owns=("kit/simulation/prodsim/*", "crates/ops/src/evidence/*"), runs_in_ci=False
     ),
     DeepTest("deep_real_tools", owns=(*REAL_TOOLS, "*/real_tools/answers/*"), runs_in_ci=False),
     DeepTest("deep_podman", owns=REAL_TOOLS, runs_in_ci=False),
-    DeepTest("deep_promtool", owns=(*REAL_TOOLS, "kit/promsim/*"), runs_in_ci=False),
+    DeepTest("deep_promtool", owns=(*REAL_TOOLS, "kit/tool-sims/promsim/*"), runs_in_ci=False),
     DeepTest("deep_nightly", owns=("crates/judge/src/deps/*",), runs_in_ci=False),
     DeepTest("deep_wine", owns=("crates/*/windows*", "tools/cross/*"), runs_in_ci=False),
 )

@@ -47,8 +47,9 @@ def affected_groups(path: str) -> dict[str, set[str]]:
 @cache
 def kit_crates() -> list[str]:
     """Returns the directories of all of the kit's Rust crates."""
-    directories = [manifest.parent for manifest in ROOT.glob("kit/*/Cargo.toml")]
-    return sorted(f"kit/{directory.name}" for directory in directories if directory != GROUPS)
+    directories = [manifest.parent for manifest in ROOT.glob("kit/*/*/Cargo.toml")]
+    crates = [it.relative_to(ROOT).as_posix() for it in directories if it.parent != GROUPS]
+    return sorted([*crates, "kit/book"])
 
 
 @cache

@@ -139,20 +139,20 @@ class References(unittest.TestCase):
 
     def test_a_projects_kit_crate_runs_that_projects_last_stage(self):
         cases = {
-            "kit/raftbed/src/sim/invariants.rs": ["raftkv_snapshots:python"],
-            "kit/respd-api/src/lib.rs": ["respd_cluster:python"],
-            "kit/conduit-payments/src/lib.rs": ["conduit_game_day:rust"],
+            "kit/projects/raftbed/src/sim/invariants.rs": ["raftkv_snapshots:python"],
+            "kit/projects/respd-api/src/lib.rs": ["respd_cluster:python"],
+            "kit/projects/conduit-payments/src/lib.rs": ["conduit_game_day:rust"],
         }
         for path, expected in cases.items():
             with self.subTest(path):
                 self.assertEqual(names(choose([path]).references), expected)
 
     def test_rafts_kit_also_runs_its_own_tests_and_the_other_references(self):
-        plan = choose(["kit/raftbed/src/sim/invariants.rs"])
+        plan = choose(["kit/projects/raftbed/src/sim/invariants.rs"])
         self.assertEqual(prefixes(plan)[:2], ["deep_registry_kit", "deep_raft"])
 
     def test_the_tickets_kit_crate_runs_a_ticket(self):
-        plan = choose(["kit/learner-tests/src/lib.rs"])
+        plan = choose(["kit/projects/learner-tests/src/lib.rs"])
         kinds = [check.exercise.kind for check in plan.references]
         self.assertEqual(kinds, [Kind.STAGE, Kind.TICKET])
 
@@ -162,7 +162,7 @@ class SharedCode(unittest.TestCase):
         cases = {
             "kit/go/check/check.go": Language.GO,
             "kit/python/practice.py": Language.PYTHON,
-            "kit/raftbed/src/lib.rs": Language.RUST,
+            "kit/projects/raftbed/src/lib.rs": Language.RUST,
         }
         for path, language in cases.items():
             with self.subTest(path):
@@ -186,13 +186,13 @@ class SharedCode(unittest.TestCase):
         self.assertEqual(modules - set(re.findall(r"(?:from|import) (\w+)", python)), set())
 
     def test_a_shared_crate_runs_one_exercise_of_each_group_that_depends_on_it(self):
-        plan = choose(["kit/promsim/src/lib.rs"])
+        plan = choose(["kit/tool-sims/promsim/src/lib.rs"])
         samples = [it for it in plan.exercises if str(it) not in fixed(Language.RUST)]
         groups = [dict(it.exercise.groups)[it.language] for it in samples + plan.references]
         self.assertCountEqual(groups, ["observe", "incidents", "monitoring"])
 
     def test_a_groups_sample_imports_the_changed_crate(self):
-        exercises = choose(["kit/shapes/src/lib.rs"]).exercises
+        exercises = choose(["kit/testing/shapes/src/lib.rs"]).exercises
         self.assertTrue(any("shapes::" in check.exercise.rust_source for check in exercises))
 
     def test_the_judge_runs_every_language_and_kind_and_nearly_every_group(self):
@@ -223,8 +223,8 @@ class SharedCode(unittest.TestCase):
 
 class KitCrates(unittest.TestCase):
     def test_a_changed_crate_is_checked_with_its_dependents(self):
-        plan = choose(["kit/shellsim/src/lib.rs"])
-        crates = ["kit/buildsim", "kit/cisim", "kit/shellsim"]
+        plan = choose(["kit/tool-sims/shellsim/src/lib.rs"])
+        crates = ["kit/tool-sims/buildsim", "kit/tool-sims/cisim", "kit/tool-sims/shellsim"]
         self.assertIn(registry_kit_command(crates), commands_of(plan))
 
     def test_no_limit_leaves_out_a_changed_crate(self):
@@ -271,7 +271,7 @@ class Limits(unittest.TestCase):
         self.assertEqual(prefixes(plan), ["deep_gateway_matches_nginx", "deep_cross"])
 
     def test_a_test_that_is_too_long_for_ci_is_named_but_not_run(self):
-        plan = choose(["kit/prodsim/src/lib.rs"])
+        plan = choose(["kit/simulation/prodsim/src/lib.rs"])
         self.assertNotIn("deep_incidents", prefixes(plan))
         self.assertIn("deep_incidents", plan.left_out)
 
@@ -290,7 +290,7 @@ class Limits(unittest.TestCase):
         self.assertEqual(self.sizes(plan), (limits.exercises, limits.references, limits.deep_tests))
 
     def test_a_plan_can_be_narrowed_to_one_check(self):
-        plan = narrow(choose(["kit/raftbed/src/lib.rs"]), "raftkv")
+        plan = narrow(choose(["kit/projects/raftbed/src/lib.rs"]), "raftkv")
         self.assertEqual(self.sizes(plan), (0, 1, 0))
 
 

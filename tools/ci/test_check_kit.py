@@ -7,7 +7,7 @@ import unittest
 from check_kit import rust_commands
 from commands import registry_kit_command
 from course import ROOT
-from dependency_groups import kit_crates, source_directories, workspace_crates
+from dependency_groups import GROUPS, kit_crates, source_directories, workspace_crates
 
 
 class Kit(unittest.TestCase):
@@ -22,13 +22,14 @@ class Kit(unittest.TestCase):
             if "deep_book_crate" in text:
                 tested.append("book")
 
-        on_disk = [file.parents[1].name for file in ROOT.glob("kit/*/src/lib.rs")]
+        crates = [file.parents[1] for file in ROOT.glob("kit/**/src/lib.rs")]
+        on_disk = [crate.name for crate in crates if GROUPS not in crate.parents]
         self.assertCountEqual(tested, on_disk)
 
     def test_a_named_crate_is_checked_on_its_own(self):
-        formatting = ("rustfmt", "--edition=2024", "--check", "kit/webcall/src/lib.rs")
-        checks = registry_kit_command(["kit/webcall"])
-        self.assertEqual(rust_commands(["kit/webcall"]), [formatting, checks])
+        formatting = ("rustfmt", "--edition=2024", "--check", "kit/testing/webcall/src/lib.rs")
+        checks = registry_kit_command(["kit/testing/webcall"])
+        self.assertEqual(rust_commands(["kit/testing/webcall"]), [formatting, checks])
 
     def test_the_editor_links_a_project_for_every_crate(self):
         text = (ROOT / ".vscode/contributor.code-workspace").read_text("utf-8")

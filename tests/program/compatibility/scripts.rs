@@ -79,7 +79,7 @@ fn scripts_that_choose_a_language_still_work() {
         &project,
         &[
             "Cargo.toml",
-            ".backlings/kit/seeded/Cargo.toml",
+            ".backlings/kit/testing/seeded/Cargo.toml",
             "exercises/24_from_scratch/chat_echo/tests.rs",
         ],
     );

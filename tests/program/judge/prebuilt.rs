@@ -62,7 +62,7 @@ pub fn pad() {
 }
 "#;
 
-/// Reads the answer as `kit/learner-files` does.
+/// Reads the answer as `kit/testing/learner-files` does.
 const EXPLICIT: &str = r#"#[test]
 fn matches() {
     let dir = std::env::var("BACKLINGS_ANSWER_DIR").unwrap();

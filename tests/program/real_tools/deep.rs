@@ -146,7 +146,8 @@ fn deep_real_tools_check_the_files_of_a_project() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_promtool_returns_the_same_query_results_as_the_simulator() {
-    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("kit/promsim/src/query/cases.yml");
+    let cases =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("kit/tool-sims/promsim/src/query/cases.yml");
     let mut promtool = Command::new("promtool");
     promtool.env("PATH", &*TOOLS).args(["test", "rules"]);
     let output = promtool.arg(cases).output().unwrap();

@@ -126,8 +126,8 @@ fn a_simulators_limitation_is_not_a_failed_attempt() {
          assert!(!file.contains(\"rare\"), \"{{}}\", limitation::message(\"it\", \"Omit it.\"));\n\
          if file.contains(\"skipped\") {{ limitation::unmodeled(\"it\", \"Omit it.\"); }}\n\
          panic!(\"wrong\");\n}}\n",
-        include_str!("../../../kit/simkit/src/note.rs"),
-        include_str!("../../../kit/simkit/src/limitation.rs")
+        include_str!("../../../kit/tool-sims/simkit/src/note.rs"),
+        include_str!("../../../kit/tool-sims/simkit/src/limitation.rs")
     );
     let project = project_with_tests("ci.yml", "", &tests);
     let run = |text: &str| {

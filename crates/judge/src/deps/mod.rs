@@ -314,10 +314,25 @@ fn cannot_write(path: &Path, error: &std::io::Error) -> EnvironmentError {
 
 type KitFile = (String, std::borrow::Cow<'static, [u8]>);
 
-/// Stops cargo from searching above the kit for a workspace, where it might find an unrelated
-/// project.
-const KIT_MANIFEST: &str =
-    "[workspace]\nresolver = \"3\"\nmembers = [\"*\"]\nexclude = [\"book\", \"groups\"]\n";
+/// The directories of the kit that are cargo workspaces of their own.
+const OWN_WORKSPACES: [&str; 2] = ["book", "groups"];
+
+/// Returns a manifest that stops cargo from searching above the kit for a workspace, where it might
+/// find an unrelated project. Its members are the kit's outermost crates, at any depth.
+fn kit_manifest(files: &[KitFile]) -> String {
+    let crates: Vec<&Path> = files
+        .iter()
+        .filter_map(|(path, _)| path.strip_prefix("kit/")?.strip_suffix("/Cargo.toml"))
+        .map(Path::new)
+        .collect();
+
+    let is_member = |dir: &&&Path| {
+        let is_nested = dir.ancestors().skip(1).any(|it| crates.contains(&it));
+        !is_nested && !OWN_WORKSPACES.iter().any(|it| dir.starts_with(it))
+    };
+    let members: Vec<&&Path> = crates.iter().filter(is_member).collect();
+    format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\nexclude = {OWN_WORKSPACES:?}\n")
+}
 
 fn kit_files(bundle: &Bundle) -> Result<Vec<KitFile>, CourseError> {
     let mut files = bundle
@@ -328,7 +343,8 @@ fn kit_files(bundle: &Bundle) -> Result<Vec<KitFile>, CourseError> {
         .map(|path| bundle.read(&path).map(|bytes| (path, bytes)))
         .collect::<Result<Vec<KitFile>, _>>()?;
     if !files.is_empty() {
-        files.push(("kit/Cargo.toml".into(), KIT_MANIFEST.as_bytes().into()));
+        let manifest = kit_manifest(&files).into_bytes();
+        files.push(("kit/Cargo.toml".into(), manifest.into()));
     }
     Ok(files)
 }

@@ -1,7 +1,7 @@
 //! Adapts a source file that assumes a crate of its own, or that embeds the learner's files.
 //!
 //! Paths that start with `crate::` get the exercise's module. For courses that don't use
-//! `kit/learner-files`, `include_str!` of an answer is deferred with the macros in `embedded.rs.in`.
+//! `kit/testing/learner-files`, `include_str!` of an answer is deferred with the macros in `embedded.rs.in`.
 //! This works on tokens, so strings and comments never change, and it adds no lines.
 
 use std::ops::Range;

@@ -23,7 +23,7 @@ use crate::{Diagnostic, EnvironmentError, Judge, Level, Location, Overrides, Ver
 use prefix::PREFIX_VARIABLE;
 use program::Program;
 
-/// The environment variable with the directory of the learner's files, for `kit/learner-files`.
+/// The environment variable with the directory of the learner's files, for `kit/testing/learner-files`.
 const ANSWER_VARIABLE: &str = "BACKLINGS_ANSWER_DIR";
 
 /// Returns what is wrong with this installation's executable, if the course could use it.
@@ -87,7 +87,7 @@ pub(crate) fn find(course: &Course, exercise: &Exercise) -> Option<Executable> {
     })
 }
 
-/// Returns the name of the exercise's module. `kit/subprocess` recognizes how it starts.
+/// Returns the name of the exercise's module. `kit/services/subprocess` recognizes how it starts.
 fn module_of(course: &Course, exercise: &Exercise) -> Result<String, CourseError> {
     fingerprint::test_binary(course, exercise).map(|hash| format!("prebuilt_{hash}"))
 }
@@ -132,7 +132,7 @@ fn can_be_prebuilt(exercise: &Exercise) -> bool {
         && exercise.features.is_empty()
 }
 
-/// Returns whether the tests read the answer through `kit/learner-files`, so the compiler never
+/// Returns whether the tests read the answer through `kit/testing/learner-files`, so the compiler never
 /// sees it.
 pub(crate) fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> bool {
     let crates = &course.group(exercise).crates;

@@ -367,7 +367,7 @@ mod tests {
 
     #[test]
     fn recognizes_the_kits_deadline_message() {
-        let source = include_str!("../../../../kit/counted/src/deadline.rs");
+        let source = include_str!("../../../../kit/testing/counted/src/deadline.rs");
         assert!(source.split("panic!(\"").any(is_deadline));
         assert!(!is_deadline("the read timed out after 5 s"));
     }
@@ -375,11 +375,11 @@ mod tests {
     #[test]
     fn recognizes_the_kits_messages_about_endless_output() {
         for source in [
-            include_str!("../../../../kit/blackbox/src/http.rs"),
-            include_str!("../../../../kit/learner-tests/src/run.rs"),
-            include_str!("../../../../kit/raftbed/src/process.rs"),
-            include_str!("../../../../kit/socketbed/src/receive.rs"),
-            include_str!("../../../../kit/subprocess/src/readiness.rs"),
+            include_str!("../../../../kit/services/blackbox/src/http.rs"),
+            include_str!("../../../../kit/projects/learner-tests/src/run.rs"),
+            include_str!("../../../../kit/projects/raftbed/src/process.rs"),
+            include_str!("../../../../kit/services/socketbed/src/receive.rs"),
+            include_str!("../../../../kit/services/subprocess/src/readiness.rs"),
         ] {
             assert!(source.lines().any(is_deadline), "{source}");
         }

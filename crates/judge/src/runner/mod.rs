@@ -43,7 +43,7 @@ const MAX_FILE_SIZE: u64 = 256 << 20;
 /// which would exceed the memory limit on a machine with many cores.
 const MAX_STAGE_THREADS: usize = 4;
 
-/// The environment variable that tells `kit/seeded` which case to run.
+/// The environment variable that tells `kit/testing/seeded` which case to run.
 const SEED: &str = "SEEDED_CASE";
 
 /// A test binary, ready to run.

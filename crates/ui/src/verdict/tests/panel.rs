@@ -271,7 +271,8 @@ Events:   975 ms  n1 becomes the leader of term 1
           1085 ms  2 earlier messages from n1 reach n2
           1085 ms  an earlier message from n3 reaches n2";
     let mut verdict = stage_failure("election safety: a term has two leaders", details);
-    verdict.failures[0].location = Some("/build/kit/raftbed/src/sim/report.rs:241:9".into());
+    verdict.failures[0].location =
+        Some("/build/kit/projects/raftbed/src/sim/report.rs:241:9".into());
 
     let shown = plain(&verdict, viewport(89, 7));
     assert!(shown.contains("then gets a heartbeat"), "{shown}");
