@@ -9,7 +9,10 @@ pub(crate) fn bundle() -> Bundle {
     Bundle::Embedded(include!(concat!(env!("OUT_DIR"), "/official.rs")))
 }
 
-/// Loads the official course. The test suite ensures that this succeeds.
-pub(crate) fn course() -> Result<Course, CourseError> {
+/// Loads the official course.
+///
+/// # Errors
+/// Fails if the course is malformed. The test suite ensures that it isn't.
+pub fn course() -> Result<Course, CourseError> {
     Course::from_bundle(bundle())
 }

@@ -1,7 +1,5 @@
 //! Tests that the official course passes `dev check` and that a learner can work through it.
 
-use backlings::course::Course;
-
 use super::{course_files, root, run};
 
 /// The exercises that every CI run judges. They need no registry, and between them they cover
@@ -22,7 +20,7 @@ fn slow_texts_follow_the_rules_and_records_match_their_exercises() {
         &["dev", "check", "--records"],
     );
     let summary = String::from_utf8(checked.stdout).unwrap();
-    let count = Course::official().unwrap().exercises().len();
+    let count = backlings::official::course().unwrap().exercises().len();
     assert!(summary.contains(&format!("{count} exercises")), "{summary}");
 }
 

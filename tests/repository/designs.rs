@@ -9,9 +9,8 @@ mod uber;
 #[path = "../../exercises/05_system_design_fundamentals/design_url_shortener/workload.rs"]
 mod url_shortener;
 
-use backlings::course::Course;
 use backlings_capacity::{Category, Data, Finding, Scope, Workload};
-use backlings_course::Exercise;
+use backlings_course::{Course, Exercise};
 
 use super::root;
 
@@ -168,7 +167,7 @@ fn with_counts(line: &str, (shards, replicas): (u32, u32)) -> Option<String> {
 
 #[test]
 fn the_template_passes_part_2_but_fails_part_3_at_any_counts() {
-    for design in designs(&Course::official().unwrap()) {
+    for design in designs(&backlings::official::course().unwrap()) {
         let name = &design.exercise.name;
         let passes =
             |workload, has_queue| passes_at_some_counts(workload, &template(workload, has_queue));
@@ -181,7 +180,7 @@ fn the_template_passes_part_2_but_fails_part_3_at_any_counts() {
 
 #[test]
 fn the_solution_of_part_2_fails_part_3_at_any_counts() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     for design in designs(&course) {
         let name = &design.exercise.name;
         let mut sheet = design.solution_of_part_2(&course);
@@ -203,7 +202,7 @@ fn the_solution_of_part_2_fails_part_3_at_any_counts() {
 
 #[test]
 fn the_solution_and_the_afterwords_alternative_pass_both_parts() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     for design in designs(&course) {
         let sheets = [design.solution(&course), design.alternative()];
         for sheet in &sheets {

@@ -1,13 +1,12 @@
 //! Checks the copy of the course that `build.rs` embeds in the executable.
 
-use backlings::course::Course;
 use backlings_base::file_manager;
 use backlings_course::Bundle;
 
 use super::{COURSE_DIRS, FINISHED_PROJECTS, root};
 
 fn embedded() -> Bundle {
-    Course::official().unwrap().bundle().clone()
+    backlings::official::course().unwrap().bundle().clone()
 }
 
 #[test]

@@ -2,8 +2,7 @@
 
 use std::collections::HashMap;
 
-use backlings::course::Course;
-use backlings_course::{Exercise, ExerciseKind, File};
+use backlings_course::{Course, Exercise, ExerciseKind, File};
 
 use crate::parts::has_part_commits;
 
@@ -16,7 +15,7 @@ const MINUTES_PER_SMALL_RULE: usize = 1;
 #[test]
 #[ignore = "slow tier"]
 fn slow_no_estimate_is_below_the_rule() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let mut too_low = Vec::new();
     for exercise in course.exercises() {
         let minimum = minimum_minutes(&course, exercise);

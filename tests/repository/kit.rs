@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::{env, fs};
 
-use backlings::judge::{Toolchain, group_env};
+use backlings_judge::{Toolchain, group_env};
 
 use super::kit_layout::crates;
 use super::{root, run, succeed};

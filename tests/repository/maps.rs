@@ -1,6 +1,5 @@
 //! Checks that `MAP.md` is true for every stage at which a learner can get it.
 
-use backlings::course::Course;
 use backlings_course::File;
 
 const TASK_HEADING: &str = "## Where to start";
@@ -21,7 +20,7 @@ fn exists(files: &[File], path: &str) -> bool {
 
 #[test]
 fn a_map_names_only_existing_files_and_only_its_own_stages_task() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let mut borrowed_maps = 0;
 
     for stage in course.exercises().iter().filter(|it| it.is_stage()) {

@@ -1,8 +1,7 @@
 //! Checks that the parts of long exercises are steps that a learner can finish one at a time.
 
-use backlings::course::Course;
 use backlings_course::project::patch;
-use backlings_course::{Exercise, ExpectedFailure};
+use backlings_course::{Course, Exercise, ExpectedFailure};
 use backlings_judge::markers::PARTIAL_SOLUTION;
 
 const LONGEST_STEP_MINUTES: u32 = 120;
@@ -13,7 +12,7 @@ const LONGEST_UNPROVEN_MINUTES: u32 = 240;
 
 #[test]
 fn no_step_is_longer_than_two_hours() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let versions = course.exercises().iter().flat_map(Exercise::versions);
     let too_long = versions.filter(|version| longest_step(version) > LONGEST_STEP_MINUTES);
     assert_eq!(Vec::from_iter(too_long.map(Exercise::dir)), [""; 0]);
@@ -21,7 +20,7 @@ fn no_step_is_longer_than_two_hours() {
 
 #[test]
 fn no_required_step_is_longer_than_90_minutes() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let exercises = course.exercises().iter();
     let required = exercises.filter(|it| is_listed(&course, it));
 
@@ -32,7 +31,7 @@ fn no_required_step_is_longer_than_90_minutes() {
 
 #[test]
 fn every_step_of_a_required_stage_takes_at_most_an_hour_and_has_its_own_commit() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let exercises = course.exercises().iter();
     for stage in exercises.filter(|it| it.is_stage() && !it.is_optional_stage()) {
         let name = &stage.name;
@@ -46,7 +45,7 @@ fn every_step_of_a_required_stage_takes_at_most_an_hour_and_has_its_own_commit()
 
 #[test]
 fn every_part_is_a_step() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let versions = course.exercises().iter().flat_map(Exercise::versions);
     let lacking = versions.filter(|it| !it.parts.is_empty() && !it.parts.are_steps());
     assert_eq!(Vec::from_iter(lacking.map(Exercise::dir)), [""; 0]);
@@ -59,7 +58,7 @@ fn longest_step(exercise: &Exercise) -> u32 {
 
 #[test]
 fn a_solution_of_the_first_parts_passes_them_and_fails_the_next() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let exercises = course.exercises().iter();
     for exercise in exercises.filter(|it| it.minutes > LONGEST_UNPROVEN_MINUTES) {
         // `dev check --parts` proves those.
@@ -94,7 +93,7 @@ pub(crate) fn has_part_commits(course: &Course, stage: &Exercise) -> bool {
 
 #[test]
 fn a_divided_stage_has_commits_in_every_language_and_no_partial_solutions() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let exercises = course.exercises().iter();
     for stage in exercises.filter(|it| has_part_commits(&course, it)) {
         for &language in course.project_languages(stage) {
@@ -118,7 +117,7 @@ fn a_divided_stage_has_commits_in_every_language_and_no_partial_solutions() {
 
 #[test]
 fn a_part_that_names_its_steps_has_a_solution_of_its_own() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let mut lacking = Vec::new();
     for version in course.exercises().iter().flat_map(Exercise::versions) {
         for part in version.parts.iter().filter(|it| !it.own_steps().is_empty()) {
@@ -143,7 +142,7 @@ fn first_failing_part(exercise: &Exercise, failure: &ExpectedFailure) -> Option<
 
 #[test]
 fn every_part_of_a_required_exercise_has_enough_hints_of_its_own() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let mut lacking = Vec::new();
     for exercise in course
         .exercises()
@@ -176,7 +175,7 @@ fn is_listed(course: &Course, exercise: &Exercise) -> bool {
 
 #[test]
 fn the_ports_to_postgres_apply_to_the_starting_code() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let stage = course.exercise("conduit_postgres").unwrap();
     for &language in &course.project_of(stage).unwrap().languages {
         let (_, name) = stage.shortcut(language).unwrap();

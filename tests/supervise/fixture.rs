@@ -6,7 +6,7 @@ use std::thread;
 #[cfg(unix)]
 use std::time::Duration;
 
-use backlings::supervise::Job;
+use backlings_base::supervise::Job;
 
 use crate::support::{program, set};
 

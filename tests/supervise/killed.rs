@@ -6,7 +6,7 @@ use std::os::unix::process::CommandExt as _;
 use std::path::Path;
 use std::process::{Child, ChildStdout, Command, Stdio};
 
-use backlings::supervise::Cancel;
+use backlings_base::supervise::Cancel;
 
 use crate::support::{Marker, eventually, set, sh, supervisor};
 

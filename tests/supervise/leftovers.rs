@@ -3,7 +3,7 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
-use backlings::supervise::{Cancel, ExitKind, Job, SuperviseError, Termination};
+use backlings_base::supervise::{Cancel, ExitKind, Job, SuperviseError, Termination};
 
 use crate::support::{Marker, eventually, run, run_until, set, sh, supervisor, try_run};
 
@@ -52,7 +52,7 @@ fn a_process_that_the_program_has_killed_is_not_counted_while_it_dies() {
 fn a_process_that_exits_within_the_grace_period_is_captured_and_not_counted() {
     // Retry, because on a busy machine the grace period may end before the process is scheduled.
     let job = sh("{ sleep 0.02; echo late; } & echo early");
-    let in_time = |outcome: backlings::supervise::Outcome| {
+    let in_time = |outcome: backlings_base::supervise::Outcome| {
         outcome.left_behind == 0 && outcome.stdout.text() == "early\nlate\n"
     };
     assert!((0..100).any(|_| in_time(run(&job))));

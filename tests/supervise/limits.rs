@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use backlings::supervise::{Cancel, ExitKind, Supervisor, Termination};
+use backlings_base::supervise::{Cancel, ExitKind, Supervisor, Termination};
 
 use crate::fixture::{WORK, workload};
 use crate::support::{run, set, sh};

@@ -4,7 +4,9 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 
-use backlings::supervise::{Cancel, ExitKind, Stream, SuperviseError, Supervisor, Termination};
+use backlings_base::supervise::{
+    Cancel, ExitKind, Stream, SuperviseError, Supervisor, Termination,
+};
 
 use crate::support::{program, run, run_until, set, sh, supervisor, try_run};
 
@@ -244,7 +246,7 @@ fn the_error_names_a_missing_program() {
 }
 
 /// Returns the message of the I/O error that `job` fails with.
-fn error_message(job: &backlings::supervise::Job) -> String {
+fn error_message(job: &backlings_base::supervise::Job) -> String {
     match try_run(job) {
         Err(error @ SuperviseError::Io { .. }) => error.to_string(),
         other => panic!("{other:?}"),

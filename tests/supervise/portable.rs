@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use backlings::supervise::{ExitKind, LimitExceeded, Termination};
+use backlings_base::supervise::{ExitKind, LimitExceeded, Termination};
 
 use crate::fixture::workload;
 use crate::support::{run, run_until};

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use backlings::supervise::{ExitKind, Job, SuperviseError, Termination};
+use backlings_base::supervise::{ExitKind, Job, SuperviseError, Termination};
 
 use crate::support::{program, run, run_until, set, sh, try_run};
 

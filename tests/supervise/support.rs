@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use backlings::supervise::{Cancel, Job, Limits, Outcome, Stream, SuperviseError, Supervisor};
+use backlings_base::supervise::{Cancel, Job, Limits, Outcome, Stream, SuperviseError, Supervisor};
 
 /// A generous timeout that only a hung test should reach.
 pub const TIMEOUT: Duration = Duration::from_secs(120);

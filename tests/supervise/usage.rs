@@ -3,7 +3,7 @@
 use std::thread;
 use std::time::Duration;
 
-use backlings::supervise::{Cancel, ExitKind, Job, LimitExceeded, Termination};
+use backlings_base::supervise::{Cancel, ExitKind, Job, LimitExceeded, Termination};
 
 use crate::fixture::workload;
 use crate::support::{Marker, TIMEOUT, run, sh, supervisor};

@@ -4,9 +4,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
-use backlings::course::Course;
-use backlings::progress::Store;
+use backlings_course::Course;
 use backlings_judge::{Sources, Verdict, VerdictKind};
+use backlings_progress::Store;
 use backlings_workspace::judging::{self, Occasion};
 use backlings_workspace::{WorkingCopy, Workspace};
 use serde_json::Value;

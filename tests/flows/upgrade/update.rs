@@ -5,7 +5,6 @@ mod reformatted;
 
 use std::fs;
 
-use backlings::course::Course;
 use backlings_judge::VerdictKind;
 use backlings_workspace::{Workspace, files};
 
@@ -342,7 +341,7 @@ fn an_older_course_does_not_overwrite_newer_files() {
 fn an_older_backlings_does_not_downgrade_the_workspace() {
     let project = TestProject::official_without_files(&[]);
     let courses = project.workspace().join(".backlings/laid/courses");
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let fingerprint = course.bundle().fingerprint().unwrap();
     let own = format!("{} {fingerprint}\n", env!("CARGO_PKG_VERSION"));
     let is_newer = |record: &str| {

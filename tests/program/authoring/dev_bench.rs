@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use backlings::dev::bench::{self, Plan};
+use backlings_dev::bench::{self, Plan};
 
 use crate::projects::fixture::{MANIFEST, diff};
 use crate::support::{Exercise, TestProject, assert_has, stderr, stdout, write};

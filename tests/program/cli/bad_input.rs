@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
-use backlings::course::{Course, Filter};
+use backlings_course::{Course, Filter};
 
 fn course() -> TestProject {
     TestProject::course(&[Exercise::answer("first"), Exercise::answer("second")])
@@ -335,7 +335,7 @@ fn parsing_a_filter_never_panics() {
             Ok(filter) => {
                 let all = course.exercises().iter();
                 let matching =
-                    all.filter(|it| filter.matches(it, backlings::course::Status::Pending));
+                    all.filter(|it| filter.matches(it, backlings_course::Status::Pending));
                 assert!(matching.count() <= 2, "{words:?}");
             }
             Err(error) => assert!(!error.to_string().is_empty(), "{words:?}"),
@@ -363,7 +363,7 @@ fn scanning_for_test_names_never_panics() {
                 arbitrary_text(rng)
             }
         });
-        let _ = backlings::course::apparent_tests(&fragments.concat());
+        let _ = backlings_course::apparent_tests(&fragments.concat());
     });
 }
 

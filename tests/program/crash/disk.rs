@@ -5,7 +5,7 @@ use std::path::{Component, Path};
 use std::sync::MutexGuard;
 use std::time::{Duration, SystemTime};
 
-use backlings::progress::{Disk, Item, Lock, Stat};
+use backlings_progress::{Disk, Item, Lock, Stat};
 
 use super::machine::{Change, Fault, Inner, Machine, Names, Node, Operation, ROOT};
 

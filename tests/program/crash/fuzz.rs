@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use backlings::progress::{Disk, Passed, Store};
+use backlings_progress::{Disk, Passed, Store};
 use jiff::Timestamp;
 use seeded::Rng;
 

@@ -8,7 +8,7 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
-use backlings::progress::{Passed, Store, write_atomically};
+use backlings_progress::{Passed, Store, write_atomically};
 use jiff::Timestamp;
 
 use super::random::Random;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 
-use backlings::progress::{Disk, Entry, Event, Notice, Passed, StateError, Store, replace};
+use backlings_progress::{Disk, Entry, Event, Notice, Passed, StateError, Store, replace};
 use jiff::Timestamp;
 
 use super::machine::Machine;

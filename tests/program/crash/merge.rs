@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use backlings::progress::{Disk, StateError, Store};
+use backlings_progress::{Disk, StateError, Store};
 
 use super::LOSSES;
 use super::machine::{Fault, Machine, Torn};

@@ -268,8 +268,8 @@ fn the_log_has_each_process_and_its_result_but_no_environment() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_kernel_supports_the_sandbox() {
-    assert_eq!(backlings::supervise::Sandbox::gap(), None);
-    assert_eq!(backlings::supervise::Sandbox::network_gap(), None);
+    assert_eq!(backlings_base::supervise::Sandbox::gap(), None);
+    assert_eq!(backlings_base::supervise::Sandbox::network_gap(), None);
 }
 
 #[cfg(unix)]
@@ -280,7 +280,7 @@ fn a_submission_cannot_access_anything_outside_the_sandbox() {
     let private = class.0.path().join("private");
     write(&private, "42");
     class.submit("reads", &format!("std::fs::read({private:?}).unwrap(); 42"));
-    if let Some(gap) = backlings::supervise::Sandbox::gap() {
+    if let Some(gap) = backlings_base::supervise::Sandbox::gap() {
         crate::support::skip("the sandbox test", gap);
         return assert_stderr_contains(&class.grade(&[]), gap);
     }

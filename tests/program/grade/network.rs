@@ -17,7 +17,7 @@ fn a_submission_can_reach_its_own_listener_but_not_ours() {
         "let own = std::net::TcpListener::bind(\"127.0.0.1:0\").unwrap();
         std::net::TcpStream::connect(own.local_addr().unwrap()).unwrap(); 42",
     );
-    if let Some(gap) = backlings::supervise::Sandbox::network_gap() {
+    if let Some(gap) = backlings_base::supervise::Sandbox::network_gap() {
         skip("the network isolation test", gap);
         let output = class.grade(&[]);
         assert!(output.status.success(), "{}", stderr(&output));

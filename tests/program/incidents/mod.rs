@@ -168,7 +168,7 @@ fn deep_incidents_alert_until_they_are_fixed() {
     let project = TestProject::course(&[]);
     let init = project.run(&["init", "workspace", "--no-git"]);
     assert!(init.status.success(), "{}", stderr(&init));
-    let course = backlings::course::Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let (_, list) = project.json(&["list", "kind=incident"]);
     let incidents = list["exercises"].as_array().unwrap();
     assert!(!incidents.is_empty());

@@ -59,7 +59,7 @@ fn write_course(dir: &Path, incidents: &[&str]) {
 #[test]
 #[ignore = "deep tier"]
 fn deep_incidents_are_handed_over_without_a_compiler() {
-    let course = backlings::course::Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let incidents = Vec::from_iter(course.exercises().iter().filter(|it| it.is_incident()));
     let (temporary, programs) = (TempDir::new(), TempDir::new_in(env!("CARGO_TARGET_TMPDIR")));
     let (temporary, programs) = (temporary.unwrap(), programs.unwrap());

@@ -368,7 +368,7 @@ fn an_interviews_sheet_counts_as_practice() {
     write(&start(&project, "notes"), GOOD);
     run(&project, &["mock", "end"], 0);
     let state = project.workspace().join(".backlings");
-    let (store, _) = backlings::progress::Store::open(&state).unwrap();
+    let (store, _) = backlings_progress::Store::open(&state).unwrap();
     assert!(store.progress().capacity_sheets.contains_key("notes"));
 }
 

@@ -6,7 +6,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use backlings::course::Course;
 use serde_json::Value;
 
 use crate::support::scripts::{newer_rust, path_with, write_script};
@@ -412,7 +411,7 @@ fn deep_nightly_builds_every_kind_of_crate() {
         fs::rename(&kept, &cache).unwrap();
     }
     let settings = workspace.join(".cargo/config.toml");
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let all = std::env::var("BACKLINGS_GROUPS").is_ok_and(|which| which == "all");
     let mut seen = HashSet::new();
     for exercise in course.exercises() {

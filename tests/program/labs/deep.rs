@@ -3,8 +3,6 @@
 use std::fs;
 use std::process::Command;
 
-use backlings::course::Course;
-
 use super::fixture::result;
 use super::{lab, save_answer};
 use crate::support::decoy::Decoy;
@@ -67,7 +65,10 @@ fn deep_labs_start_every_run_with_a_clean_server() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_labs_pass_with_every_official_solution() {
-    let (project, course) = (TestProject::course(&[]), Course::official().unwrap());
+    let (project, course) = (
+        TestProject::course(&[]),
+        backlings::official::course().unwrap(),
+    );
     assert!(
         project
             .run(&["init", "workspace", "--no-git"])
@@ -97,7 +98,10 @@ fn deep_labs_pass_with_every_official_solution() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_labs_without_rust_pass_and_serve_their_data() {
-    let (project, course) = (TestProject::course(&[]), Course::official().unwrap());
+    let (project, course) = (
+        TestProject::course(&[]),
+        backlings::official::course().unwrap(),
+    );
     let init = ["init", "workspace", "--no-git", "--language", "python"];
     assert!(project.run(&init).status.success());
     let versions = course.exercises().iter().flat_map(|it| it.versions());

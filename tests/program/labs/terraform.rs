@@ -2,8 +2,6 @@
 
 use std::fs;
 
-use backlings::course::Course;
-
 use super::fixture::result;
 use crate::support::decoy::Decoy;
 use crate::support::installers::with_servers;
@@ -49,7 +47,10 @@ const ROUTES: &[(&str, &str, &str)] = &[
 #[test]
 #[ignore = "deep tier"]
 fn deep_terraform_labs_never_contact_another_server() {
-    let (project, course) = (TestProject::course(&[]), Course::official().unwrap());
+    let (project, course) = (
+        TestProject::course(&[]),
+        backlings::official::course().unwrap(),
+    );
     let init = project.run(&["init", "workspace", "--no-git"]);
     assert!(init.status.success());
 

@@ -3,8 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use backlings::course::Course;
-
 #[cfg(unix)]
 use super::fixture::course;
 use super::fixture::workspace_with;
@@ -49,7 +47,11 @@ fn the_official_course_has_no_rust_for_go_and_python_and_every_link_leads_to_a_f
     assert_eq!(rust_files(&project), [""; 0]);
     assert!(files(&project.workspace()).len() <= 3800);
     // This record keeps an older release from downgrading the workspace.
-    let fingerprint = Course::official().unwrap().bundle().fingerprint().unwrap();
+    let fingerprint = backlings::official::course()
+        .unwrap()
+        .bundle()
+        .fingerprint()
+        .unwrap();
     let record = format!("{} {fingerprint}\n", env!("CARGO_PKG_VERSION"));
     assert_eq!(read(&project, ".backlings/laid/courses"), record);
     let index = read(&project, "ROADMAP.md");

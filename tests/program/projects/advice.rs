@@ -30,7 +30,7 @@ fn fails() {
     panic!("expected status 201 and Location, got 422");
 }
 "#;
-    let course = backlings::course::Course::from_dir(&project.course_dir()).unwrap();
+    let course = backlings_course::Course::from_dir(&project.course_dir()).unwrap();
     let dir = project
         .course_dir()
         .join(course.exercise("one").unwrap().dir());

@@ -2,8 +2,6 @@
 
 use std::fs;
 
-use backlings::course::Course;
-
 use super::fixture::diff;
 use crate::support::pty::Terminal;
 use crate::support::{TestProject, assert_has, skip_without_git, write};
@@ -71,7 +69,7 @@ fn conduits_released_script_is_replaced_in_the_project_but_not_in_a_ticket() {
     if skip_without_git() {
         return;
     }
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let former = course.former_starters(course.stages("conduit")[0]).unwrap();
     let released = former.iter().flatten().find(|it| it.name == "build.py");
     let released = &released.unwrap().bytes;

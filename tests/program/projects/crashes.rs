@@ -6,7 +6,7 @@ use std::os::unix::process::ExitStatusExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use backlings::progress::Store;
+use backlings_progress::Store;
 
 use super::fixture::trees::{TAKE, Tree, tree};
 use crate::support::{TestProject, assert_has, stderr, write};

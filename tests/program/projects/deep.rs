@@ -4,7 +4,7 @@
 
 use std::fs;
 
-use backlings::course::{Course, Language};
+use backlings_course::{Course, Language};
 
 use super::fixture::learner::Learner;
 use crate::support::installers::{SERVERS, go_env};
@@ -21,7 +21,7 @@ fn stages(course: &Course) -> Vec<&str> {
 #[ignore = "deep tier"]
 fn deep_projects_pass_in_python_and_explain_a_broken_service() {
     let learner = Learner::new("python", Vec::new());
-    learner.pass(&stages(&Course::official().unwrap()));
+    learner.pass(&stages(&backlings::official::course().unwrap()));
 
     // gunicorn runs this file before it does anything else.
     let workspace = learner.project.workspace();
@@ -51,7 +51,7 @@ fn deep_projects_pass_in_python_and_explain_a_broken_service() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_projects_pass_in_go() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let stages = stages(&course);
     let learner = Learner::new("go", go_env());
     learner.pass(&stages);
@@ -71,7 +71,7 @@ fn deep_projects_pass_in_go() {
 
 /// Passes every stage of the second and third parts with its reference in `language`.
 fn assert_server_stages_pass(language: Language, mut env: Vec<(String, String)>) {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let mut stages = course.all_stages("conduit");
     stages.retain(|it| !it.needs().servers.is_empty());
     for stage in &stages {
@@ -101,7 +101,7 @@ fn deep_server_stages_pass_in_go() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_production_stages_pass_on_real_servers() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let last = course.stages("conduit").pop().unwrap();
     assert!(!last.needs().servers.is_empty(), "{}", last.name);
     let project = TestProject::course(&[]);

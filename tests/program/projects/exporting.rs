@@ -3,7 +3,7 @@
 use std::fs;
 use std::sync::LazyLock;
 
-use backlings::course::Course;
+use backlings_course::Course;
 use backlings_course::project::export::{FORMER_HASHES, README_TEMPLATE};
 
 use super::fixture::export::{IDENTITY, assert_log, exit_with, export, export_command, git};
@@ -287,7 +287,7 @@ fn exported_readme(project: &TestProject) -> String {
 
 /// Creates a small course with the names of Conduit's stages, and with its README template.
 fn with_conduits_template() -> TestProject {
-    static OFFICIAL: LazyLock<Course> = LazyLock::new(|| Course::official().unwrap());
+    static OFFICIAL: LazyLock<Course> = LazyLock::new(|| backlings::official::course().unwrap());
     let conduit = OFFICIAL.stages("conduit");
     let names = Vec::from_iter(conduit.iter().map(|it| it.name.as_str()));
     let mut stages = Vec::from_iter((0..names.len()).map(|at| stage_of("conduit", &names, at)));

@@ -3,13 +3,11 @@
 
 use std::process::Command;
 
-use backlings::course::Course;
-
 use super::fixture::learner::Learner;
 use crate::support::installers::go_env;
 
 fn assert_references_pass(language: &str, env: &[(String, String)]) {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     for project in ["chat", "httpd", "respd", "gateway", "raftkv"] {
         let stages = Vec::from_iter(course.all_stages(project).iter().map(|it| it.name.as_str()));
         Learner::starting(stages[0], language, env.to_vec()).pass(&stages);

@@ -2,7 +2,6 @@
 
 use std::fs;
 
-use backlings::course::Course;
 use backlings_course::Language;
 use backlings_progress::Store;
 use backlings_workspace::Workspace;
@@ -16,7 +15,7 @@ const MEMORY: &str = "ticket_out_of_memory";
 
 /// Opens a ticket as release 0.15 did by default, without saving a choice of language.
 fn open_in(project: &TestProject, name: &str, language: Language) {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let workspace = Workspace::at(&project.workspace());
     let ticket = course.exercise(name).unwrap().in_language(language);
 
@@ -63,7 +62,7 @@ fn a_learner_who_only_writes_go_keeps_the_rust_tickets_that_they_have_edited() {
 fn requires_ticket_after_upgrade(project: &TestProject, blocks: usize) -> bool {
     const BEFORE_GO_TICKETS: u32 = 3;
 
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let former = course.former_roadmaps().unwrap();
     let passed = former
         .blocks_at(BEFORE_GO_TICKETS)

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use backlings::course::{Course, Language};
-use backlings::progress::Store;
+use backlings_course::{Course, Language};
+use backlings_progress::Store;
 use backlings_study::note::{Audience, Note};
 use backlings_ui::note;
 use backlings_workspace::Workspace;

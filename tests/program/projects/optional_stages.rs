@@ -2,8 +2,6 @@
 
 use std::fs;
 
-use backlings::course::Course;
-
 use super::fixture::export::assert_log;
 use super::fixture::{pass, script, stage_of};
 use crate::support::{TestProject, assert_has, skip_without_git, stderr, write};
@@ -63,7 +61,7 @@ fn slow_chat_and_conduit_are_finished_with_the_stages_of_release_0_12() {
         "--minimal",
         "--language=python",
     ]);
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let numbered = [&course.stages("chat")[..3], &course.stages("conduit")[..33]].concat();
     let names = numbered.iter().map(|it| it.name.as_str());
     let passes = names

@@ -3,8 +3,6 @@
 use std::path::Path;
 use std::process::Command;
 
-use backlings::course::Course;
-
 use super::fixture::learner::Learner;
 use crate::support::installers::go_env;
 use crate::support::installers::{MOTO, install};
@@ -13,7 +11,7 @@ use crate::support::{TestProject, stderr};
 #[test]
 #[ignore = "deep tier"]
 fn deep_orders_references_pass_in_go_and_rust() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let stages = Vec::from_iter(course.stages("orders").iter().map(|it| it.name.as_str()));
     for (language, env) in [("go", go_env()), ("rust", Vec::new())] {
         Learner::starting(stages[0], language, env).pass(&stages);

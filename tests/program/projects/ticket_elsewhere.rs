@@ -3,7 +3,7 @@
 use std::fs;
 use std::time::Duration;
 
-use backlings::progress::{Entry, Store};
+use backlings_progress::{Entry, Store};
 
 use crate::support::fixtures::tickets::uncompiled_workspace;
 use crate::support::pty::Terminal;

@@ -211,7 +211,7 @@ fn a_repository_stays_until_the_learner_asks_for_another_ticket() {
     drop(terminal);
 
     let state = project.workspace().join(".backlings");
-    let (mut store, _) = backlings::progress::Store::open(&state).unwrap();
+    let (mut store, _) = backlings_progress::Store::open(&state).unwrap();
     store.update(|it| it.set_current("proposal")).unwrap();
     assert_has(
         &project.fail(2, &["run"]),

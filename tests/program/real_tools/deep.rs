@@ -6,8 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
 
-use backlings::course::{Course, Language};
-use backlings_course::Exercise;
+use backlings_course::{Course, Exercise, Language};
 use serde_json::Value;
 
 use super::real;
@@ -161,7 +160,11 @@ fn deep_promtool_returns_the_same_query_results_as_the_simulator() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_real_tools_ignore_servers_named_in_the_files() {
-    let (project, course, decoy) = (workspace(), Course::official().unwrap(), Decoy::new());
+    let (project, course, decoy) = (
+        workspace(),
+        backlings::official::course().unwrap(),
+        Decoy::new(),
+    );
     let terraform = r#"
 terraform {
   backend "http" { address = "URL" }
@@ -404,7 +407,7 @@ const EDITS: &[(&str, &str, &str, bool)] = &[
 #[test]
 #[ignore = "deep tier"]
 fn deep_real_tools_agree_with_the_simulators() {
-    let (project, course) = (workspace(), Course::official().unwrap());
+    let (project, course) = (workspace(), backlings::official::course().unwrap());
     let path = format!("{}:{}", *TOOLS, std::env::var("PATH").unwrap());
     for &(name, old, new, valid) in EDITS {
         let file = solve(&project, &course, name);
@@ -425,7 +428,11 @@ fn deep_real_tools_agree_with_the_simulators() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_real_tools_run_rust_code_against_real_servers() {
-    let (project, course, decoy) = (workspace(), Course::official().unwrap(), Decoy::new());
+    let (project, course, decoy) = (
+        workspace(),
+        backlings::official::course().unwrap(),
+        Decoy::new(),
+    );
     let path = format!("{}:{}", *SERVERS, std::env::var("PATH").unwrap());
     // Returns whether the simulator passes the code, and the report.
     let check = |name: &str| {

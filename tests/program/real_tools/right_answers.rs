@@ -8,8 +8,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use backlings::course::{Course, Language};
-use backlings_course::Exercise;
+use backlings_course::{Course, Exercise, Language};
 use serde_json::{Value, json};
 
 use super::deep::{RUST_EXERCISES, TOOLS, check_near, solve_version, workspace_in};
@@ -94,7 +93,7 @@ fn submit(project: &TestProject, course: &Course, answer: &Answer) -> Value {
 #[test]
 #[ignore = "deep tier"]
 fn deep_real_tools_accept_every_solution() {
-    let (course, decoy) = (Course::official().unwrap(), Decoy::new());
+    let (course, decoy) = (backlings::official::course().unwrap(), Decoy::new());
 
     let mut checked = BTreeSet::new();
     for language in Language::KNOWN {
@@ -124,7 +123,7 @@ fn deep_real_tools_accept_every_solution() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_real_tools_and_the_judge_accept_every_right_answer() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let answers = answers(&course);
     assert!(!answers.is_empty());
 

@@ -3,10 +3,9 @@
 use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
-use backlings::course::Course;
-use backlings::progress::Store;
-use backlings_course::{Difficulty, Exercise, Language};
+use backlings_course::{Course, Difficulty, Exercise, Language};
 use backlings_judge::unavailable;
+use backlings_progress::Store;
 use backlings_workspace::Workspace;
 use backlings_workspace::projects::ProjectCode;
 use jiff::Timestamp;
@@ -96,7 +95,7 @@ fn teaches(course: &Course, exercise: &Exercise, subject: &str) -> bool {
 #[test]
 #[ignore = "slow tier"]
 fn slow_every_block_starts_easy_fills_its_weeks_with_its_subject_and_schedules_its_goals() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let mut faults = Vec::new();
     for language in LANGUAGES {
         let project = TestProject::official(&["--language", language]);
@@ -150,7 +149,7 @@ fn slow_every_block_starts_easy_fills_its_weeks_with_its_subject_and_schedules_i
 #[test]
 #[ignore = "deep tier"]
 fn deep_roadmaps_can_be_finished_with_servers() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     if let Some(error) = course.exercises().iter().find_map(unavailable) {
         return crate::support::skip("the roadmaps with servers", error.what);
     }
@@ -160,7 +159,7 @@ fn deep_roadmaps_can_be_finished_with_servers() {
 #[test]
 #[ignore = "deep tier"]
 fn deep_roadmaps_can_be_finished_without_servers() {
-    walk_all(&Course::official().unwrap(), false);
+    walk_all(&backlings::official::course().unwrap(), false);
 }
 
 fn walk_all(course: &Course, has_servers: bool) {

@@ -1,6 +1,5 @@
 //! Tests what fits on the first screen of the official exercises.
 
-use backlings::course::Course;
 use backlings_course::EARLIER_PARTS_HEADING;
 use backlings_ui::Style;
 use backlings_ui::markdown::preview;
@@ -10,7 +9,7 @@ const ROWS: usize = 15;
 
 #[test]
 fn every_statement_shows_its_example() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let mut hidden = Vec::new();
     for exercise in course
         .exercises()
@@ -42,7 +41,7 @@ fn is_rule(line: &str) -> bool {
 
 #[test]
 fn a_part_opens_with_its_own_text() {
-    let course = Course::official().unwrap();
+    let course = backlings::official::course().unwrap();
     let mut divided_parts = 0;
     for exercise in course.exercises() {
         let statement = course.problem_markdown(exercise).unwrap();

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use backlings::progress::Store;
+use backlings_progress::Store;
 
 use super::fixture::two_groups;
 use crate::support::programs::{program, skip_without_git, succeeds};

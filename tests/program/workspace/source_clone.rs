@@ -96,7 +96,7 @@ fn without_git_run_names_both_copies_and_the_workspace_keeps_the_original() {
 
     let courses = fs::read_to_string(base.join("courses")).unwrap();
     assert_has(&courses, "uncommitted");
-    let reverted = backlings::course::Course::official().unwrap();
+    let reverted = backlings::official::course().unwrap();
     let earlier = courses.replace("uncommitted", &reverted.bundle().fingerprint().unwrap());
     write(&base.join("courses"), &(earlier + &courses));
     assert!(!files::is_newer_than(

@@ -1,14 +1,15 @@
 //! Tries the same kinds of mistakes in the official course's formats.
 
-use backlings::course::Course;
-
 use crate::support::installers::keep_dependencies;
 use crate::support::{TestProject, stdout, write};
 
 #[test]
 #[ignore = "deep tier"]
 fn deep_typed_text_is_never_silently_ignored() {
-    let (project, course) = (TestProject::course(&[]), Course::official().unwrap());
+    let (project, course) = (
+        TestProject::course(&[]),
+        backlings::official::course().unwrap(),
+    );
     project.succeed(&["init", "workspace", "--no-git"]);
     keep_dependencies(&project.workspace(), "typed-files");
     let mut wrong = String::new();
