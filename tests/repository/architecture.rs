@@ -12,7 +12,7 @@ type Layers = &'static [&'static [&'static str]];
 
 /// The directories in `crates`.
 const LAYERS: Layers = &[
-    &["watch", "dev", "grade", "report"],
+    &["watch", "dev", "grade", "migrate", "report"],
     &["ui", "workspace"],
     &["diagnosis", "study", "ops"],
     &["judge", "progress"],

@@ -28,7 +28,7 @@ minutes = 1
 hints = []
 "#;
 
-/// Opens a workspace as release 0.14 has left it. It exists until the directory is dropped.
+/// Opens the workspace, which exists until the directory is dropped.
 pub(crate) fn context() -> (TempDir, Context) {
     let dir = tempfile::tempdir().unwrap();
 

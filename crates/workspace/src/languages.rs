@@ -70,7 +70,7 @@ pub fn open_in_languages(context: &mut Context) -> anyhow::Result<()> {
 
 /// Applies languages that were added or removed. Work that the learner has started stays in its
 /// language, as long as they accept that.
-pub(crate) fn follow_languages(context: &mut Context) -> anyhow::Result<()> {
+pub fn follow_languages(context: &mut Context) -> anyhow::Result<()> {
     let languages = &context.store.progress().languages;
     let replaced = context.course.exercises().iter().filter(|it| {
         languages.accepts(it.language()) && languages.version_of(it) != Some(it.language())
@@ -94,7 +94,7 @@ fn started_versions<'c>(
 }
 
 /// Keeps some exercises in these versions, and then selects and installs the learner's versions.
-pub(crate) fn keep_versions(
+pub fn keep_versions(
     context: &mut Context,
     mut versions: Vec<(String, Language)>,
 ) -> anyhow::Result<()> {
@@ -149,7 +149,7 @@ fn install_versions(context: &Context) -> anyhow::Result<()> {
 }
 
 /// Returns whether the learner has worked on an exercise that `languages` gives them in `language`.
-pub(crate) fn has_work_in(context: &Context, language: Language, languages: &Languages) -> bool {
+pub fn has_work_in(context: &Context, language: Language, languages: &Languages) -> bool {
     let exercises = context.course.exercises().iter();
     exercises
         .filter(|it| languages.version_of(it) == Some(language))

@@ -45,7 +45,7 @@ impl Workspace {
     }
 
     /// Returns the paths of the progress store's files.
-    pub(crate) fn state_paths(&self) -> StatePaths {
+    pub fn state_paths(&self) -> StatePaths {
         StatePaths::of(&self.state())
     }
 
@@ -110,7 +110,7 @@ impl Workspace {
     }
 
     /// Returns the directory that contains an exercise's base copies.
-    pub(crate) fn base_dir(&self, exercise_dir: &str) -> PathBuf {
+    pub fn base_dir(&self, exercise_dir: &str) -> PathBuf {
         self.base_root().join(exercise_dir)
     }
 

@@ -12,7 +12,7 @@ use backlings_progress::Store;
 use backlings_ui::{invocation, output};
 use backlings_workspace::projects::{self, TicketRepository};
 use backlings_workspace::setup::{self, CargoPackages};
-use backlings_workspace::{Context, Workspace, git, languages, legacy, planning, repair, update};
+use backlings_workspace::{Context, Workspace, git, languages, planning, repair, update};
 
 use super::load_course;
 use super::opened::Opened;
@@ -108,7 +108,7 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     if let Err(error) = languages::open_in_languages(&mut context) {
         errors.push(error);
     }
-    errors.extend(legacy::migrate(&mut context));
+    errors.extend(backlings_migrate::migrate(&mut context));
     for error in &errors {
         output::note(output::describe_error(error));
     }

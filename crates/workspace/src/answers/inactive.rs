@@ -88,7 +88,7 @@ pub(crate) fn mark_as_inactive(
 }
 
 /// Marks the code in every version that isn't selected as an inactive answer.
-pub(crate) fn mark_unselected_as_inactive(
+pub fn mark_unselected_as_inactive(
     workspace: &Workspace,
     course: &Course,
 ) -> Result<(), StateError> {
@@ -100,7 +100,7 @@ pub(crate) fn mark_unselected_as_inactive(
 }
 
 /// Returns `false` for a workspace that only earlier releases have opened.
-pub(crate) fn tracks_inactive_answers(workspace: &Workspace) -> bool {
+pub fn tracks_inactive_answers(workspace: &Workspace) -> bool {
     !matches!(inactive_answers_file(workspace).read(), Ok(None))
 }
 

@@ -11,11 +11,10 @@ pub use edited_version::{
     ignored_version_note, select_working_version, version_note, version_to_judge,
     version_to_recheck, working_version,
 };
-pub use inactive::prefer_version;
+pub use inactive::{mark_unselected_as_inactive, prefer_version, tracks_inactive_answers};
 pub use started::{has_changes, is_started, is_untouched};
 
 pub(crate) use current_part::cache_failing_part;
 pub(crate) use inactive::{
-    has_inactive_answer, inactive_answers_file, mark_as_inactive, mark_unselected_as_inactive,
-    other_versions, tracks_inactive_answers,
+    has_inactive_answer, inactive_answers_file, mark_as_inactive, other_versions,
 };

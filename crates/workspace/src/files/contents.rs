@@ -6,7 +6,7 @@ use std::{fs, io};
 use backlings_progress::Snapshot;
 
 /// What is at a path in the workspace.
-pub(crate) enum Contents {
+pub enum Contents {
     /// Nothing, or a broken symbolic link.
     Missing,
     /// A file with these contents.
@@ -17,7 +17,7 @@ pub(crate) enum Contents {
 
 impl Contents {
     /// Reads a file that the learner may have replaced with anything.
-    pub(crate) fn of(path: &Path) -> Self {
+    pub fn of(path: &Path) -> Self {
         let absent = [io::ErrorKind::NotFound, io::ErrorKind::NotADirectory];
         match fs::metadata(path) {
             Ok(found) if found.is_file() && found.len() <= Snapshot::MAX_FILE_BYTES => {
@@ -29,7 +29,7 @@ impl Contents {
     }
 
     /// Returns the contents of a file that could be read.
-    pub(crate) fn bytes(&self) -> Option<&[u8]> {
+    pub fn bytes(&self) -> Option<&[u8]> {
         match self {
             Self::Bytes(bytes) => Some(bytes),
             Self::Missing | Self::Opaque => None,

@@ -68,7 +68,7 @@ fn has_checksum(workspace: &Workspace, name: &str, checksum: &str) -> bool {
 }
 
 /// Like [`write_generated_over`], but doesn't record the files' checksums.
-pub(crate) fn write_from_root(
+pub fn write_from_root(
     workspace: &Workspace,
     files: &[File],
     why: &str,

@@ -130,6 +130,11 @@ pub fn installs_on_demand(text: &str) -> bool {
     MinimalLayout::parse(text).on_demand
 }
 
+/// Returns whether the workspace installs its exercises on demand.
+pub fn is_on_demand(workspace: &Workspace) -> bool {
+    layout(workspace).is_on_demand()
+}
+
 /// Marks the workspace as a minimal one.
 pub(crate) fn save_layout(workspace: &Workspace, layout: &MinimalLayout) -> anyhow::Result<()> {
     let path = layout_path(workspace);

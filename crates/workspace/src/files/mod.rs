@@ -16,9 +16,11 @@ mod replaced;
 mod required;
 mod seed;
 
+pub use contents::Contents;
 pub use course_release::{is_newer_than, older_course_warning};
+pub use generated::write_from_root;
 pub use installed::explain_missing;
-pub use layout::{LAYOUT_FILE, installs_on_demand};
+pub use layout::{LAYOUT_FILE, installs_on_demand, is_on_demand};
 pub use originals::PYTHON_KIT;
 pub use overwrite::Saved;
 pub use presence::{Absence, Presence};
@@ -27,7 +29,6 @@ pub(crate) use base_copies::{
     TESTS, base_copy, base_files, base_path, has_base_copy, install_file, installed_exercises,
     is_neutral_stub, matches_base, neutral_base_copy, save_base_copy,
 };
-pub(crate) use contents::Contents;
 pub(crate) use course_release::{
     build_dir, record_installed, reject_downgrade, was_last_installed,
 };
@@ -39,8 +40,7 @@ pub(crate) use former_names::{
     snapshot_dirs,
 };
 pub(crate) use generated::{
-    SNAPSHOTS, checksum_path, is_as_generated, write_from_root, write_generated,
-    write_generated_over,
+    SNAPSHOTS, checksum_path, is_as_generated, write_generated, write_generated_over,
 };
 pub(crate) use installed::{
     can_install, is_installed, is_left_out, missing_versions, versions, versions_in,

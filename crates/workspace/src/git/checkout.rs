@@ -33,7 +33,7 @@ pub(crate) fn wrote_last(workspace: &Workspace, dir: &Path, files: &[File]) -> b
 
 /// Returns whether the learner is looking at an old commit, or has stashed changes to the current one.
 /// Changing a tracked file now could keep Git from bringing their work back.
-pub(crate) fn is_work_set_aside(workspace: &Workspace) -> bool {
+pub fn is_work_set_aside(workspace: &Workspace) -> bool {
     // Jujutsu's `HEAD` is always detached, and changes never get in its way.
     if top_level(workspace.root()).is_none_or(|top| top.join(".jj").exists()) {
         return false;

@@ -2,10 +2,10 @@
 //! the work of two computers.
 
 /// These come first in `.gitignore`, so that the learner's own rules override them.
-pub(crate) const SECRETS: &str = ".env\n.env.*\n.env-*\n.env_*\n*.env\n.envrc\n!.env.example\n";
+pub const SECRETS: &str = ".env\n.env.*\n.env-*\n.env_*\n*.env\n.envrc\n!.env.example\n";
 
 /// These differ between computers, and are written again when they are needed.
-pub(crate) const LOCAL_FILES: &str = "/ROADMAP.md\n\
+pub const LOCAL_FILES: &str = "/ROADMAP.md\n\
     /Cargo.lock\n\
     /.backlings/*.bak\n\
     /.backlings/mocks/**/*.bak\n\
@@ -18,7 +18,7 @@ pub(crate) const ON_DEMAND_MERGES: &str = "/exercises/Cargo.toml merge=union\n";
 /// expect that. Ignored files are listed too, because older workspaces track them.
 ///
 /// Source code would no longer work, so a binary merge keeps one side's file whole.
-pub(crate) const MERGES: &str = "/.backlings/** merge=union\n\
+pub const MERGES: &str = "/.backlings/** merge=union\n\
     /.backlings/history.jsonl eol=lf\n\
     /.backlings/progress.toml eol=lf\n\
     /ROADMAP.md merge=union\n\

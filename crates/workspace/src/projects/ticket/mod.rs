@@ -135,7 +135,7 @@ impl<'a> TicketRepository<'a> {
     }
 
     /// Returns whether the files of a ticket that has been opened differ from its original code.
-    pub(crate) fn has_edits(&self) -> bool {
+    pub fn has_edits(&self) -> bool {
         let code = |files: Vec<File>| code_hash(&files);
         let current = read_project(&self.location()).map(code).ok();
         current != self.course.stub(self.ticket).map(code).ok()

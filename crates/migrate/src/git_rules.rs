@@ -4,10 +4,9 @@ use backlings_base::encoding::{decode_lossy, has_bom};
 use backlings_base::fs_util::write;
 use backlings_course::File;
 use backlings_progress::RealDisk;
-
-use crate::Workspace;
-use crate::files::{self, Contents};
-use crate::git::{self, rules};
+use backlings_workspace::Workspace;
+use backlings_workspace::files::{self, Contents};
+use backlings_workspace::git::{self, rules};
 
 /// Each file, with the rules for its beginning and for its end.
 const FILES: [(&str, [&str; 2]); 2] = [
@@ -16,7 +15,7 @@ const FILES: [(&str, [&str; 2]); 2] = [
 ];
 
 /// Adds the rules that the base copies lack. Each is only added once, so the learner can remove it.
-pub(super) fn add_git_rules(workspace: &Workspace) -> anyhow::Result<()> {
+pub(crate) fn add_git_rules(workspace: &Workspace) -> anyhow::Result<()> {
     let paths = workspace.state_paths();
     let marker = paths.local.join("git-rules-added");
     let was_migrated = marker.exists();

@@ -3,16 +3,27 @@
 
 use backlings_course::{Exercise, Language};
 use backlings_progress::Progress;
+use backlings_workspace::projects::TicketRepository;
+use backlings_workspace::{Context, languages};
 
-use crate::Context;
-use crate::projects::TicketRepository;
+use crate::read_only::was_saved;
 
 /// The last revision of the roadmaps without Go tickets.
-pub(super) const LAST_REVISION_WITHOUT: u32 = 3;
+pub(crate) const LAST_REVISION_WITHOUT: u32 = 3;
+
+/// Keeps the tickets that a Go learner has begun in their language.
+pub(crate) fn keep_begun(context: &mut Context) -> anyhow::Result<()> {
+    let tickets = begun_in_other_languages(context);
+    if !tickets.is_empty() {
+        log::info!("migration from 0.15: keeping the tickets {tickets:?}");
+        was_saved(languages::keep_versions(context, tickets))?;
+    }
+    Ok(())
+}
 
 /// Returns the tickets that the learner would now get in Go but has begun in another language, each
 /// with that language.
-pub(super) fn begun_in_other_languages(context: &Context) -> Vec<(String, Language)> {
+fn begun_in_other_languages(context: &Context) -> Vec<(String, Language)> {
     let progress = context.store.progress();
 
     let mut begun = Vec::new();
@@ -36,7 +47,7 @@ pub(super) fn begun_in_other_languages(context: &Context) -> Vec<(String, Langua
 }
 
 /// Returns whether an exercise is a ticket that only its Go version puts on the learner's roadmap.
-pub(super) fn was_optional(progress: &Progress, exercise: &Exercise) -> bool {
+pub(crate) fn was_optional(progress: &Progress, exercise: &Exercise) -> bool {
     let mut accepted = progress.languages.accepted().iter().copied();
     let had_version = accepted.any(|it| it != Language::Go && exercise.has_version(it));
 
