@@ -1,9 +1,9 @@
 //! The little HTTP that the tests speak. Every connection carries one request.
 
-use std::io::{self, BufReader, Read, Write};
+use std::io::{self, Write};
 use std::net::{SocketAddr, TcpStream};
 
-use blackbox::wire::http::{read_body, read_response_head};
+use minreq::{Method, Request};
 
 /// A response, whose status has the code and the reason, as in `404 Not Found`.
 pub(crate) struct Response {
@@ -50,22 +50,24 @@ pub(crate) fn send(
     path: &str,
     body: &str,
 ) -> io::Result<Response> {
-    let mut stream = TcpStream::connect(address)?;
-    let request = format!(
-        "{method} {path} HTTP/1.1\r\nHost: {address}\r\nContent-Type: application/json\r\n\
-         Content-Length: {}\r\nConnection: close\r\n\r\n{body}",
-        body.len()
-    );
-    stream.write_all(request.as_bytes())?;
+    let response = Request::new(
+        Method::Custom(method.into()),
+        format!("http://{address}{path}"),
+    )
+    .with_header("Content-Type", "application/json")
+    .with_body(body)
+    .with_follow_redirects(false)
+    .send()
+    .map_err(io::Error::other)?;
+    // minreq reports a connection that closed without a response as a 503.
+    if response.headers.is_empty() {
+        return Err(io::ErrorKind::UnexpectedEof.into());
+    }
 
-    let mut reader = BufReader::new(stream);
-    let (code, headers) = read_response_head(&mut reader)?;
-    let mut body = read_body(&mut reader, &headers)?.unwrap_or_default();
-    reader.read_to_end(&mut body)?;
-
+    let code = response.status_code;
     let reason = if code < 300 { "OK" } else { "Error" };
     Ok(Response::new(
         &format!("{code} {reason}"),
-        String::from_utf8_lossy(&body),
+        String::from_utf8_lossy(response.as_bytes()),
     ))
 }

@@ -6,7 +6,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 
-use blackbox::wire::http::{read_body, read_request_head};
+use blackbox::wire::http::{read_any_request_head, read_body};
 use serde_json::Value;
 use simkit::yaml;
 use subprocess::lock;
@@ -104,7 +104,7 @@ impl Network {
 
     fn handle(&self, client: &TcpStream) -> io::Result<()> {
         let mut reader = BufReader::new(client);
-        let (method, target, headers) = read_request_head(&mut reader)?;
+        let (method, target, headers) = read_any_request_head(&mut reader)?;
         let body = read_body(&mut reader, &headers)?.unwrap_or_default();
         let request = Request {
             method,

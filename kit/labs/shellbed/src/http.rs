@@ -1,13 +1,14 @@
 //! A fake HTTP service on loopback, for scripts that run curl.
 
 use std::collections::BTreeMap;
-use std::io::{self, BufRead, BufReader, Read, Write};
+use std::io::{self, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use std::{fs, thread};
 
+use http_wire::{read_any_request_head, read_body};
 use subprocess::{PATIENCE, lock};
 
 use crate::Shell;
@@ -119,44 +120,17 @@ fn skipped_seconds(log: &Path) -> f64 {
 fn receive(stream: &TcpStream, seconds: f64) -> io::Result<Request> {
     stream.set_read_timeout(Some(PATIENCE))?;
     let mut reader = BufReader::new(stream);
-    let mut lines = reader.by_ref().lines();
-    let first = lines.next().ok_or(io::ErrorKind::UnexpectedEof)??;
-    let mut headers = BTreeMap::new();
-    for line in lines {
-        match line?.split_once(':') {
-            Some((name, value)) => headers.insert(name.to_lowercase(), value.trim().to_string()),
-            None => break,
-        };
-    }
-    let body = if headers.contains_key("transfer-encoding") {
-        read_chunks(reader)?
-    } else {
-        let length = headers.get("content-length").and_then(|it| it.parse().ok());
-        io::read_to_string(reader.take(length.unwrap_or(0)))?
-    };
-    let mut words = first.split(' ').map(String::from);
+    let (method, target, headers) = read_any_request_head(&mut reader)?;
+    let body = read_body(&mut reader, &headers)?.unwrap_or_default();
+
+    let lowercase = |(name, value): (String, String)| (name.to_lowercase(), value);
     Ok(Request {
-        method: words.next().unwrap_or_default(),
-        target: words.next().unwrap_or_default(),
-        headers,
-        body,
+        method,
+        target,
+        headers: headers.into_iter().map(lowercase).collect(),
+        body: String::from_utf8(body).map_err(io::Error::other)?,
         seconds,
     })
-}
-
-/// Reads a chunked body, which curl sends when it uploads its standard input.
-fn read_chunks(mut reader: impl BufRead) -> io::Result<String> {
-    let mut body = Vec::new();
-    loop {
-        let mut line = String::new();
-        reader.read_line(&mut line)?;
-        let length = u64::from_str_radix(line.trim(), 16).map_err(io::Error::other)?;
-        reader.by_ref().take(length).read_to_end(&mut body)?;
-        reader.skip_until(b'\n')?;
-        if length == 0 {
-            return String::from_utf8(body).map_err(io::Error::other);
-        }
-    }
 }
 
 fn send(mut stream: &TcpStream, reply: Reply) -> io::Result<()> {

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
-use blackbox::wire::http::{read_body, read_request_head};
+use blackbox::wire::http::{read_any_request_head, read_body};
 use serde_json::Value;
 use subprocess::{Listener, Log, Port, Process, TempDir, describe_exit, lock};
 use testbed::server::Server;
@@ -140,7 +140,7 @@ fn modes() -> String {
 /// Handles a call to a backend.
 fn echo(name: &str, mode: &Mutex<Mode>, stream: &TcpStream) -> io::Result<()> {
     let mut reader = BufReader::new(stream);
-    let (method, target, headers) = read_request_head(&mut reader)?;
+    let (method, target, headers) = read_any_request_head(&mut reader)?;
     let body = read_body(&mut reader, &headers)?;
     let mode = *lock(mode);
     if target == "/health" {
@@ -178,7 +178,7 @@ fn echo(name: &str, mode: &Mutex<Mode>, stream: &TcpStream) -> io::Result<()> {
 
 /// Handles `PUT /BACKEND/MODE`.
 fn set_mode(backends: &Mutex<Backends>, stream: &TcpStream) -> io::Result<()> {
-    let (method, target, _) = read_request_head(&mut BufReader::new(stream))?;
+    let (method, target, _) = read_any_request_head(&mut BufReader::new(stream))?;
     let (name, mode) = target.trim_matches('/').split_once('/').unwrap_or_default();
     let mode = MODES
         .into_iter()

@@ -7,7 +7,7 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
 use blackbox::wire::http::{
-    MAX_RESPONSE_BYTES, header, read_body, read_request_head, read_response_head,
+    MAX_RESPONSE_BYTES, header, read_any_request_head, read_body, read_response_head,
 };
 use subprocess::lock;
 
@@ -116,7 +116,7 @@ impl Traffic {
         let stream = Arc::new(stream);
         let index = self.open(backend, &stream);
         let mut reader = self.reader(index, &stream);
-        let Ok((method, target, headers)) = read_request_head(&mut reader) else {
+        let Ok((method, target, headers)) = read_any_request_head(&mut reader) else {
             return;
         };
         let cause = match header(&headers, NUMBER).and_then(|it| it.parse().ok()) {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use blackbox::wire::Timed;
 use blackbox::wire::http::{
-    Headers, MAX_RESPONSE_BYTES, header, read_body, read_request_head, read_response_head,
+    Headers, MAX_RESPONSE_BYTES, header, read_any_request_head, read_body, read_response_head,
 };
 use serde_json::Value;
 
@@ -43,7 +43,7 @@ struct Content {
 impl Request {
     pub(crate) fn read(mut client: &TcpStream, service: SocketAddr) -> io::Result<Self> {
         let mut reader = BufReader::new(client);
-        let (method, target, headers) = read_request_head(&mut reader)?;
+        let (method, target, headers) = read_any_request_head(&mut reader)?;
         let mut content = Content {
             headers,
             body: None,

@@ -12,7 +12,6 @@ use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard};
 use std::thread;
 
-use blackbox::wire::Timed;
 use blackbox::wire::http::MAX_RESPONSE_BYTES;
 use blackbox::{PATIENCE, lock};
 use serde_json::json;
@@ -93,8 +92,12 @@ impl Balancer {
     pub fn check(&self, name: &str, path: &str) -> bool {
         let index = self.index(name);
         let address = self.shared.lock().backends[index].address;
-        let is_ready = status_line(address, path)
-            .is_ok_and(|line| line.split_whitespace().nth(1) == Some("200"));
+        let response = minreq::get(format!("http://{address}{path}"))
+            .with_header("Connection", "close")
+            .with_follow_redirects(false)
+            .with_timeout(PATIENCE.as_secs())
+            .send();
+        let is_ready = response.is_ok_and(|response| response.status_code == 200);
         self.shared.lock().backends[index].is_in_rotation = is_ready;
         is_ready
     }
@@ -219,14 +222,6 @@ fn reject(
     client.shutdown(Shutdown::Write)?;
     // Closing a socket that has unread data would reset the connection.
     io::copy(&mut body, &mut io::sink()).map(drop)
-}
-
-fn status_line(address: SocketAddr, path: &str) -> io::Result<String> {
-    let mut stream = TcpStream::connect_timeout(&address, PATIENCE)?;
-    let request = format!("GET {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n");
-    stream.write_all(request.as_bytes())?;
-    let response = io::read_to_string(Timed::new(&stream, PATIENCE).take(MAX_RESPONSE_BYTES))?;
-    Ok(response.lines().next().unwrap_or_default().into())
 }
 
 #[cfg(test)]

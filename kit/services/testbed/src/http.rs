@@ -1,8 +1,8 @@
 //! The server side of HTTP/1.1, for the fake services and the load balancer.
 
-use std::io::{self, BufRead, ErrorKind, Read};
+use std::io::{self, BufRead, Read};
 
-use blackbox::wire::http::read_body;
+use blackbox::wire::http::{read_body, read_request_head};
 
 const MAX_HEAD_BYTES: u64 = 64 * 1024;
 const MAX_BODY_BYTES: u64 = 16 * 1024 * 1024;
@@ -17,24 +17,12 @@ pub(crate) struct Head {
 
 impl Head {
     pub(crate) fn read(reader: &mut impl BufRead) -> io::Result<Self> {
-        let (mut reader, mut bytes) = (reader.take(MAX_HEAD_BYTES), Vec::new());
-        while reader.read_until(b'\n', &mut bytes)? > 0 {
-            let mut headers = [httparse::EMPTY_HEADER; 100];
-            let mut request = httparse::Request::new(&mut headers);
-            let progress = request.parse(&bytes).map_err(io::Error::other)?;
-            if progress.is_complete() {
-                let owned = |header: &httparse::Header| {
-                    let value = String::from_utf8_lossy(header.value);
-                    (header.name.into(), value.trim().into())
-                };
-                return Ok(Self {
-                    method: request.method.unwrap_or_default().into(),
-                    path: request.path.unwrap_or_default().into(),
-                    headers: request.headers.iter().map(owned).collect(),
-                });
-            }
-        }
-        Err(ErrorKind::UnexpectedEof.into())
+        let (method, path, headers) = read_request_head(&mut reader.take(MAX_HEAD_BYTES))?;
+        Ok(Self {
+            method,
+            path,
+            headers,
+        })
     }
 
     /// Returns the values of the headers called `name`, which is case-insensitive.
@@ -65,8 +53,7 @@ pub(crate) fn response(status: u16, body: &str) -> String {
 
 #[cfg(test)]
 pub(crate) mod tests {
-    use super::*;
-    use std::io::Write;
+    use std::io::{self, Write};
     use std::net::{SocketAddr, TcpStream};
 
     /// Opens a connection and sends a POST request with `body`.
@@ -80,26 +67,5 @@ pub(crate) mod tests {
 
     pub(crate) fn receive(stream: TcpStream) -> String {
         io::read_to_string(stream).unwrap()
-    }
-
-    fn body(request: &str) -> io::Result<Vec<u8>> {
-        let reader = &mut request.as_bytes();
-        Head::read(reader)?.read_body(reader)
-    }
-
-    #[test]
-    fn a_body_has_a_length_or_is_chunked() {
-        for request in [
-            "POST / HTTP/1.1\r\ncontent-length: 5\r\n\r\nhello, and more",
-            "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nhe\r\n3\r\nllo\r\n0\r\n\r\n",
-        ] {
-            assert_eq!(body(request).unwrap(), b"hello", "{request}");
-        }
-    }
-
-    #[test]
-    fn a_truncated_request_is_an_error() {
-        assert!(body("POST / HTTP/1.1\r\nContent-Le").is_err());
-        assert!(body("POST / HTTP/1.1\r\nContent-Length: 5\r\n\r\nhe").is_err());
     }
 }

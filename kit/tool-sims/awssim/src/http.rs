@@ -1,13 +1,12 @@
 //! Just enough HTTP/1.1 for the emulator and for Lambda's Runtime API.
 
-use std::io::{self, Read, Write};
+use std::io::{self, BufRead, Read, Write};
 use std::net::{TcpListener, TcpStream};
 
-const LONGEST_HEAD: usize = 64 << 10;
-const LONGEST_BODY: usize = 8 << 20;
+pub use http_wire::Headers;
+use http_wire::{header, read_body, read_request_head, read_response_head};
 
-/// Header names and values, in order.
-pub type Headers = Vec<(String, String)>;
+const LONGEST_MESSAGE: u64 = 8 << 20;
 
 /// An HTTP request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +51,7 @@ impl Request {
 
     /// Returns the first header with this name (case-insensitive).
     pub fn header(&self, name: &str) -> Option<&str> {
-        find(&self.headers, name)
+        header(&self.headers, name)
     }
 
     /// Returns the part of the target before `?`, still percent-encoded.
@@ -69,19 +68,15 @@ impl Request {
 
     /// Reads exactly one request, without consuming any bytes after it.
     pub fn read(mut stream: &TcpStream) -> io::Result<Self> {
-        let (head, mut slots) = (until(stream, b"\r\n\r\n")?, [httparse::EMPTY_HEADER; 64]);
-        let mut parsed = httparse::Request::new(&mut slots);
-        parsed.parse(&head).map_err(io::Error::other)?;
-        let headers = owned(parsed.headers);
-        if find(&headers, "expect").is_some() {
+        let mut reader = MessageReader::new(stream);
+        let (method, target, headers) = read_request_head(&mut reader)?;
+        if header(&headers, "expect").is_some() {
             stream.write_all(b"HTTP/1.1 100 Continue\r\n\r\n")?;
         }
-        let [method, target] =
-            [parsed.method, parsed.path].map(|part| part.unwrap_or_default().into());
         Ok(Self {
             method,
             target,
-            body: body(stream, &headers)?,
+            body: read_body(&mut reader, &headers)?.unwrap_or_default(),
             headers,
         })
     }
@@ -96,13 +91,12 @@ impl Request {
             stream.peer_addr()?
         );
         write(stream, start, &self.headers, &self.body)?;
-        let (head, mut slots) = (until(stream, b"\r\n\r\n")?, [httparse::EMPTY_HEADER; 64]);
-        let mut parsed = httparse::Response::new(&mut slots);
-        parsed.parse(&head).map_err(io::Error::other)?;
-        let headers = owned(parsed.headers);
+
+        let mut reader = MessageReader::new(stream);
+        let (status, headers) = read_response_head(&mut reader)?;
         Ok(Response {
-            status: parsed.code.unwrap_or_default(),
-            body: body(stream, &headers)?,
+            status,
+            body: read_body(&mut reader, &headers)?.unwrap_or_default(),
             headers,
         })
     }
@@ -126,7 +120,7 @@ impl Response {
 
     /// Returns the first header with this name (case-insensitive).
     pub fn header(&self, name: &str) -> Option<&str> {
-        find(&self.headers, name)
+        header(&self.headers, name)
     }
 
     /// Sends the response with a `Content-Length` header.
@@ -196,67 +190,35 @@ pub(crate) fn pairs(query: &str) -> Vec<(String, String)> {
         .collect()
 }
 
-fn find<'a>(headers: &'a Headers, name: &str) -> Option<&'a str> {
-    Some(
-        &headers
-            .iter()
-            .find(|(each, _)| each.eq_ignore_ascii_case(name))?
-            .1,
-    )
+/// Buffers by peeking, so that whatever follows a message stays in the socket.
+struct MessageReader<'a> {
+    stream: &'a TcpStream,
+    peeked: [u8; 1024],
 }
 
-fn owned(headers: &[httparse::Header]) -> Headers {
-    headers
-        .iter()
-        .map(|each| (each.name.into(), String::from_utf8_lossy(each.value).into()))
-        .collect()
-}
-
-fn until(mut stream: &TcpStream, end: &[u8]) -> io::Result<Vec<u8>> {
-    let (mut bytes, mut buffer) = (Vec::new(), [0; 1024]);
-    while !bytes.ends_with(end) {
-        if bytes.len() >= LONGEST_HEAD {
-            return Err(io::Error::other("the headers are too large"));
-        }
-        // Peeking leaves whatever follows `end` in the socket.
-        let available = match stream.peek(&mut buffer) {
-            Ok(0) => return Err(io::ErrorKind::UnexpectedEof.into()),
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
-            other => other?,
-        };
-        let before = bytes.len();
-        for &byte in &buffer[..available] {
-            bytes.push(byte);
-            if bytes.ends_with(end) {
-                break;
-            }
-        }
-        stream.read_exact(&mut buffer[..bytes.len() - before])?;
+impl<'a> MessageReader<'a> {
+    fn new(stream: &'a TcpStream) -> io::Take<Self> {
+        let peeked = [0; 1024];
+        Self { stream, peeked }.take(LONGEST_MESSAGE)
     }
-    Ok(bytes)
 }
 
-fn body(mut stream: &TcpStream, headers: &Headers) -> io::Result<Vec<u8>> {
-    let (mut body, lines) = (Vec::new(), stream);
-    let mut take = |size: &str, radix| {
-        let size = usize::from_str_radix(size.trim(), radix).map_err(io::Error::other)?;
-        if size > LONGEST_BODY - body.len() {
-            return Err(io::Error::other("the body is too large"));
-        }
-        let mut piece = vec![0; size];
-        stream.read_exact(&mut piece)?;
-        body.append(&mut piece);
-        Ok(size)
-    };
-    if find(headers, "transfer-encoding").is_some() {
-        while take(&String::from_utf8_lossy(&until(lines, b"\r\n")?), 16)? > 0 {
-            until(lines, b"\r\n")?;
-        }
-        while until(lines, b"\r\n")? != b"\r\n" {}
-    } else {
-        take(find(headers, "content-length").unwrap_or("0"), 10)?;
+impl Read for MessageReader<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.stream.read(buffer)
     }
-    Ok(body)
+}
+
+impl BufRead for MessageReader<'_> {
+    fn fill_buf(&mut self) -> io::Result<&[u8]> {
+        let length = self.stream.peek(&mut self.peeked)?;
+        Ok(&self.peeked[..length])
+    }
+
+    fn consume(&mut self, length: usize) {
+        // These bytes have arrived, and the next read reports a connection that has failed since.
+        let _ = self.stream.read_exact(&mut self.peeked[..length]);
+    }
 }
 
 fn write(
@@ -269,7 +231,7 @@ fn write(
         head.extend(["\r\n", name, ": ", value]);
     }
     // A response to HEAD states the length of the body that it omits.
-    if !body.is_empty() || find(headers, "content-length").is_none() {
+    if !body.is_empty() || header(headers, "content-length").is_none() {
         head += &format!("\r\nContent-Length: {}", body.len());
     }
     head += "\r\n\r\n";

@@ -1,21 +1,15 @@
 //! An HTTP/1.1 connection to the API server.
 
-use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
+use std::io::{self, BufReader, Write};
 use std::net::{Ipv4Addr, TcpStream};
 
+use http_wire::{Headers, read_body, read_chunk, read_response_head};
 use rustls::pki_types::ServerName;
 use rustls::{ClientConnection, StreamOwned};
 
 use super::tls;
 
 pub(super) struct Connection(BufReader<StreamOwned<ClientConnection, TcpStream>>);
-
-/// The start of a response.
-pub(super) struct Head {
-    pub status: u16,
-    /// The body's length, unless it is chunked.
-    length: Option<usize>,
-}
 
 impl Connection {
     pub fn open(port: u16) -> io::Result<Self> {
@@ -28,59 +22,19 @@ impl Connection {
         Ok(Self(BufReader::new(StreamOwned::new(session, socket))))
     }
 
-    /// Sends a whole request, and reads the response up to its body.
-    pub fn send(&mut self, request: &str) -> io::Result<Head> {
+    /// Sends a whole request, and returns the response's status and headers.
+    pub fn send(&mut self, request: &str) -> io::Result<(u16, Headers)> {
         self.0.get_mut().write_all(request.as_bytes())?;
         self.0.get_mut().flush()?;
-
-        let status_line = self.line()?;
-        let status = status_line.split(' ').nth(1).unwrap_or_default();
-        let mut head = Head {
-            status: status.parse().map_err(io::Error::other)?,
-            length: None,
-        };
-
-        loop {
-            let line = self.line()?;
-            match line.split_once(": ") {
-                Some(("Content-Length", length)) => head.length = length.parse().ok(),
-                Some(_) => {}
-                None => return Ok(head),
-            }
-        }
+        read_response_head(&mut self.0)
     }
 
-    pub fn body(&mut self, head: &Head) -> io::Result<Vec<u8>> {
-        if let Some(length) = head.length {
-            return self.bytes(length);
-        }
-
-        let mut body = Vec::new();
-        while let Some(chunk) = self.chunk()? {
-            body.extend(chunk);
-        }
-        Ok(body)
+    pub fn body(&mut self, headers: &Headers) -> io::Result<Vec<u8>> {
+        read_body(&mut self.0, headers).map(Option::unwrap_or_default)
     }
 
-    /// Returns the next chunk of a body, or `None` at its end.
-    pub fn chunk(&mut self) -> io::Result<Option<Vec<u8>>> {
-        let length = usize::from_str_radix(&self.line()?, 16).map_err(io::Error::other)?;
-        let chunk = self.bytes(length)?;
-        self.line()?;
-        Ok((length > 0).then_some(chunk))
-    }
-
-    fn bytes(&mut self, length: usize) -> io::Result<Vec<u8>> {
-        let mut bytes = vec![0; length];
-        self.0.read_exact(&mut bytes)?;
-        Ok(bytes)
-    }
-
-    fn line(&mut self) -> io::Result<String> {
-        let mut line = String::new();
-        if self.0.read_line(&mut line)? == 0 {
-            return Err(ErrorKind::UnexpectedEof.into());
-        }
-        Ok(line.trim_end().into())
+    /// Waits for the next chunk of a body, and returns `false` at its end.
+    pub fn skip_chunk(&mut self) -> io::Result<bool> {
+        read_chunk(&mut self.0, &mut Vec::new())
     }
 }

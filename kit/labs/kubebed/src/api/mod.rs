@@ -86,7 +86,7 @@ impl Api {
         connection.send(&self.format("GET", &path, &Value::Null))?;
 
         on_change();
-        while connection.chunk()?.is_some() {
+        while connection.skip_chunk()? {
             on_change();
         }
         Ok(())
@@ -106,16 +106,16 @@ impl Api {
     }
 
     fn exchange(&self, mut connection: Connection, request: &str) -> io::Result<Response> {
-        let head = connection.send(request)?;
-        let body = connection.body(&head)?;
+        let (status, headers) = connection.send(request)?;
+        let body = connection.body(&headers)?;
         lock(&self.idle).push(connection);
 
         let body: Value = serde_json::from_slice(&body).unwrap_or_default();
-        if head.status < 300 {
+        if status < 300 {
             return Ok(Ok(body));
         }
         Ok(Err(Rejection {
-            status: head.status,
+            status,
             message: text(&body["message"]).into(),
         }))
     }

@@ -1,8 +1,6 @@
 //! Calls the AWS APIs that Moto serves. It reads a signature's scope, but doesn't verify it.
 
-use std::io::{self, Read, Write};
-use std::net::TcpStream;
-
+use minreq::{Method, Request};
 use serde_json::Value;
 
 use super::xml::Element;
@@ -16,8 +14,8 @@ impl Aws {
             form += &format!("&{name}={escaped}");
         }
 
-        let header = "Content-Type: application/x-www-form-urlencoded";
-        Element::parse(&self.call("ec2", "POST /", header, &form))
+        let headers = [("Content-Type", "application/x-www-form-urlencoded")];
+        Element::parse(&self.call("ec2", "POST /", &headers, &form))
     }
 
     pub(super) fn logs(&self, action: &str, input: &Value) -> Value {
@@ -29,43 +27,46 @@ impl Aws {
     }
 
     fn json(&self, service: &str, target: &str, input: &Value) -> Value {
-        let headers = format!("Content-Type: application/x-amz-json-1.1\r\nX-Amz-Target: {target}");
+        let headers = [
+            ("Content-Type", "application/x-amz-json-1.1"),
+            ("X-Amz-Target", target),
+        ];
         let output = self.call(service, "POST /", &headers, &input.to_string());
         serde_json::from_str(&output).unwrap_or_default()
     }
 
     /// Returns an empty string if what `request` names doesn't exist.
     pub(super) fn s3(&self, request: &str, body: &str) -> String {
-        self.call("s3", request, "Content-Type: application/xml", body)
+        self.call("s3", request, &[("Content-Type", "application/xml")], body)
     }
 
     /// Sends a request such as `GET /path`, and returns the response's body.
-    pub(super) fn call(&self, service: &str, request: &str, headers: &str, body: &str) -> String {
-        let address = self.url.trim_start_matches("http://");
-        // With HTTP/1.0, the response is never chunked.
-        let message = format!(
-            "{request} HTTP/1.0\r\nHost: {address}\r\n{headers}\r\nContent-Length: {}\r\n\
-             Authorization: AWS4-HMAC-SHA256 Credential=test/20260101/{REGION}/{service}/aws4_request, \
-             SignedHeaders=host, Signature=0\r\n\r\n{body}",
-            body.len()
+    pub(super) fn call(
+        &self,
+        service: &str,
+        request: &str,
+        headers: &[(&str, &str)],
+        body: &str,
+    ) -> String {
+        let (method, path) = request.split_once(' ').expect("a request has a path");
+        let authorization = format!(
+            "AWS4-HMAC-SHA256 Credential=test/20260101/{REGION}/{service}/aws4_request, \
+             SignedHeaders=host, Signature=0"
         );
-        let response = exchange(address, &message)
+        let response = Request::new(Method::Custom(method.into()), format!("{}{path}", self.url))
+            .with_headers(headers.iter().copied())
+            .with_header("Authorization", authorization)
+            .with_body(body)
+            .send()
             .unwrap_or_else(|error| panic!("the tests can't reach Moto: {error}"));
 
-        let (head, body) = response.split_once("\r\n\r\n").unwrap_or_default();
-        match head.split(' ').nth(1) {
-            Some("200" | "204") => body.into(),
-            Some("404") if request.starts_with("GET ") => String::new(),
-            _ => panic!("Moto rejected the tests' own request to {service}:\n{response:.600}"),
+        let body = String::from_utf8_lossy(response.as_bytes());
+        match response.status_code {
+            200 | 204 => body.into(),
+            404 if method == "GET" => String::new(),
+            status => {
+                panic!("Moto rejected the tests' own request to {service}:\n{status} {body:.600}")
+            }
         }
     }
-}
-
-fn exchange(address: &str, request: &str) -> io::Result<String> {
-    let mut stream = TcpStream::connect(address)?;
-    stream.write_all(request.as_bytes())?;
-
-    let mut response = Vec::new();
-    stream.read_to_end(&mut response)?;
-    Ok(String::from_utf8_lossy(&response).into_owned())
 }

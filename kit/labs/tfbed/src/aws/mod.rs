@@ -29,7 +29,7 @@ impl Aws {
         // Moto takes seconds to load a service, so a request from a canceled run may still be waiting for
         // that. Using every service first lets such a request finish before the reset.
         aws.account();
-        aws.call("moto", "POST /moto-api/reset", "Accept: */*", "");
+        aws.call("moto", "POST /moto-api/reset", &[], "");
         aws
     }
 

@@ -1,7 +1,6 @@
 //! Builds, signs and sends webhooks.
 
-use std::io::{BufRead, BufReader, Write};
-use std::net::{SocketAddr, TcpStream};
+use std::net::SocketAddr;
 
 use blackbox::{PATIENCE, Request, Service, Value};
 use hmac::{Hmac, KeyInit, Mac};
@@ -51,21 +50,18 @@ impl Webhook {
 
     /// Returns the status of the response, if there is one.
     pub(super) fn post(&self, address: SocketAddr) -> Option<u16> {
-        let mut stream = TcpStream::connect_timeout(&address, PATIENCE).ok()?;
-        stream.set_read_timeout(Some(PATIENCE)).ok()?;
-        let request = format!(
-            "POST {WEBHOOK_PATH} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\
-             Content-Type: application/json\r\nContent-Length: {}\r\n\
-             Provider-Signature: {}\r\n\r\n{}",
-            self.body.len(),
-            self.signature(WEBHOOK_SECRET),
-            self.body
-        );
-        stream.write_all(request.as_bytes()).ok()?;
-        let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
-        let status = lines.next()?.split(' ').nth(1)?.parse().ok();
-        // Some servers log an error if the client leaves before it has read the headers.
-        lines.find(String::is_empty);
-        status
+        let response = minreq::post(format!("http://{address}{WEBHOOK_PATH}"))
+            .with_header("Connection", "close")
+            .with_header("Content-Type", "application/json")
+            .with_header("Provider-Signature", self.signature(WEBHOOK_SECRET))
+            .with_body(self.body.as_str())
+            .with_follow_redirects(false)
+            .with_timeout(PATIENCE.as_secs())
+            .send_lazy()
+            .ok()?;
+
+        // minreq reports a connection that closed without a response as a 503.
+        let was_closed = response.status_code == 503 && response.headers.is_empty();
+        (!was_closed).then_some(response.status_code)
     }
 }

@@ -5,10 +5,10 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::time::Duration;
 
+use http_wire::read_request_head;
 use serde_json::json;
 
 const TIMEOUT: Duration = Duration::from_secs(30);
-const MAX_HEADERS: usize = 100;
 const MAX_HEAD_BYTES: u64 = 16 << 10;
 /// A node may put dozens of values in one line, which is limited to 1 MiB.
 const MAX_BODY_BYTES: usize = 4 << 10;
@@ -58,24 +58,9 @@ pub(super) fn respond(mut stream: &TcpStream, route: impl FnOnce(Request) -> Res
 
 fn read_request(mut input: impl BufRead) -> Result<Request, Response> {
     let malformed = || Response::error(400, "the request is incomplete or isn't HTTP/1.1");
-    let mut head = Vec::new();
-    let mut limited = input.by_ref().take(MAX_HEAD_BYTES);
-    while !head.ends_with(b"\n\r\n") && !head.ends_with(b"\n\n") {
-        if !matches!(limited.read_until(b'\n', &mut head), Ok(1..)) {
-            return Err(malformed());
-        }
-    }
-    let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
-    let mut request = httparse::Request::new(&mut headers);
-    request.parse(&head).map_err(|_| malformed())?;
-    let (method, target) = request.method.zip(request.path).ok_or_else(malformed)?;
-    let header = |name: &str| {
-        let header = request
-            .headers
-            .iter()
-            .find(|it| it.name.eq_ignore_ascii_case(name))?;
-        Some(str::from_utf8(header.value).unwrap_or_default())
-    };
+    let mut head = input.by_ref().take(MAX_HEAD_BYTES);
+    let (method, target, headers) = read_request_head(&mut head).map_err(|_| malformed())?;
+    let header = |name: &str| http_wire::header(&headers, name);
 
     // A web page could otherwise reach this port, directly or through DNS rebinding.
     let host = header("Host").and_then(|host| host.split(':').next());
@@ -96,10 +81,10 @@ fn read_request(mut input: impl BufRead) -> Result<Request, Response> {
     let mut body = vec![0; length];
     input.read_exact(&mut body).map_err(|_| malformed())?;
     Ok(Request {
-        method: method.into(),
+        method,
         path: target
             .split_once('?')
-            .map_or(target, |(path, _)| path)
+            .map_or(target.as_str(), |(path, _)| path)
             .into(),
         body: String::from_utf8(body).map_err(|_| Response::error(400, "a value must be UTF-8"))?,
     })
