@@ -1,6 +1,8 @@
-"""Reads the course's exercises and projects, without needing a build of backlings."""
+"""Asks backlings about the course's exercises and projects."""
 
+import json
 import re
+import subprocess
 import tomllib
 from collections.abc import Container, Iterable
 from dataclasses import dataclass
@@ -75,96 +77,24 @@ def read_toml(path: Path) -> dict[str, Any]:
 @cache
 def exercises() -> dict[str, Exercise]:
     """Returns the exercises by name, in course order."""
-    info = read_toml(ROOT / "info.toml")
-    projects = {project["name"]: project for project in info["project"]}
-    directories = {
-        file.parent.name: file.parent for file in ROOT.glob("exercises/*/*/exercise.toml")
-    }
+    command = ["cargo", "run", "--quiet", "--locked", "--", "dev", "stats", "--format=json"]
+    stats = json.loads(subprocess.check_output(command, cwd=ROOT))
 
-    found: dict[str, Exercise] = {}
-    projects_with_servers = set()
-    for name, section in sections_by_exercise(info).items():
-        # `dev check --records` reports an exercise that is listed but missing.
-        if name not in directories:
-            continue
-        settings = read_toml(directories[name] / "exercise.toml")
-        kind = Kind(settings.get("kind", Kind.CODE))
-        project = settings.get("project")
-
-        # A stage also gets the servers of the stages before it.
-        needs_server = "server" in settings
-        if kind == Kind.STAGE:
-            if needs_server:
-                projects_with_servers.add(project)
-            needs_server = project in projects_with_servers
-
-        if project:
-            languages = reference_languages(directories[name], projects[project])
-        else:
-            languages = version_languages(directories[name], settings)
-
-        found[name] = Exercise(
-            name=name,
-            directory=directories[name],
-            section=section,
-            position=len(found),
-            kind=kind,
-            groups=dependency_groups(directories[name], settings, languages),
-            languages=languages,
-            project=project,
-            is_side_stage=settings.get("side", False),
-            needs_server=needs_server,
+    found = {}
+    for position, outline in enumerate(stats["exercises"]):
+        found[outline["name"]] = Exercise(
+            name=outline["name"],
+            directory=ROOT / outline["directory"],
+            section=outline["section"],
+            position=position,
+            kind=Kind(outline["kind"]),
+            groups=tuple((Language(it), group) for it, group in outline["groups"].items()),
+            languages=tuple(map(Language, outline["languages"])),
+            project=outline["project"],
+            is_side_stage=outline["is_side_stage"],
+            needs_server=outline["needs_server"],
         )
     return found
-
-
-def sections_by_exercise(info: dict[str, Any]) -> dict[str, str]:
-    """Maps each exercise's name to the ID of its section, in course order."""
-    sections = {}
-    for topic in info["topic"]:
-        for section in topic.get("section", []):
-            for name in section.get("core", []) + section.get("deeper", []):
-                sections[name] = section["id"]
-    return sections
-
-
-def reference_languages(directory: Path, project: dict[str, Any]) -> tuple[Language, ...]:
-    """Returns the languages in which a stage or a ticket has a solution."""
-    solutions = ROOT / "solutions" / directory.parent.name / directory.name
-    default = project.get("reference", project["languages"][0])
-
-    languages = []
-    for language in dict.fromkeys([default, *project["languages"]]):
-        if (solutions / f"{language}.diff").is_file() or (solutions / language).is_dir():
-            languages.append(Language(language))
-    return tuple(languages) or (Language(default),)
-
-
-def version_languages(directory: Path, settings: dict[str, Any]) -> tuple[Language, ...]:
-    in_subdirectories = [it for it in Language if (directory / it / "exercise.toml").is_file()]
-    if not (directory / "tests.rs").is_file():
-        return tuple(in_subdirectories)
-
-    default = Language.RUST
-    if settings.get("kind") == Kind.FILES and Language.ANY not in in_subdirectories:
-        default = Language(settings.get("language", Language.ANY))
-    return (default, *in_subdirectories)
-
-
-def dependency_groups(
-    directory: Path, settings: dict[str, Any], languages: tuple[Language, ...]
-) -> tuple[tuple[Language, str], ...]:
-    default_group = settings.get("group", "core")
-    is_code = settings.get("kind", Kind.CODE) == Kind.CODE
-
-    groups = []
-    for language in languages:
-        if is_code and language in (Language.PYTHON, Language.GO):
-            continue
-        version = directory / language / "exercise.toml"
-        version_settings = read_toml(version) if version.is_file() else {}
-        groups.append((language, version_settings.get("group", default_group)))
-    return tuple(groups)
 
 
 @cache

@@ -7,6 +7,7 @@ pub mod bench;
 pub mod check;
 mod command;
 pub mod mutants;
+mod outline;
 #[cfg(unix)]
 mod pty;
 pub mod rebase;

@@ -6,6 +6,7 @@ use backlings_course::{Course, Exercise};
 use serde::Serialize;
 
 use super::check::LocalCache;
+use super::outline::Outline;
 
 /// Statistics for a topic or for the whole course.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -61,6 +62,8 @@ pub struct Stats {
     pub written: usize,
     /// The items whose exercises are only planned, each with the name of its roadmap or checklist.
     pub planned: Vec<(String, String)>,
+    /// The exercises, in course order.
+    pub exercises: Vec<Outline>,
 }
 
 /// Computes the statistics. `guide` lists the items that the exercises should cover.
@@ -72,11 +75,13 @@ pub fn count(course: &Course, cache: &LocalCache, guide: Option<&[String]>) -> S
         .collect();
 
     let mut total = Counts::default();
+    let mut exercises = Vec::new();
     for exercise in course.exercises() {
         let counts = count_exercise(course, cache, exercise);
         let (_, topic_counts) = &mut topics[exercise.topic_index];
         topic_counts.add(&counts);
         total.add(&counts);
+        exercises.push(Outline::of(course, exercise));
     }
 
     let missing = match guide {
@@ -91,6 +96,7 @@ pub fn count(course: &Course, cache: &LocalCache, guide: Option<&[String]>) -> S
         missing,
         written,
         planned,
+        exercises,
     }
 }
 
