@@ -1,54 +1,32 @@
-//! Decodes text as editors and shells save it: with a byte order mark (BOM), or in UTF-16.
+//! Turns a file's bytes into text. Call this where the file is read, so that no later code has to
+//! know about encodings.
+//!
+//! A file is UTF-8, unless a byte order mark (BOM) says that it is UTF-16. The mark is removed.
 
-/// The byte order mark.
-pub const BOM: &str = "\u{feff}";
+use std::borrow::Cow;
 
-/// Returns `text` without its byte order mark.
-pub fn without_bom(text: &str) -> &str {
-    text.trim_start_matches(BOM)
+use encoding_rs::UTF_8;
+
+/// A file is in an encoding that we don't read. The caller adds the file's name.
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("it is not valid UTF-8; save it as UTF-8")]
+pub struct NotText;
+
+/// Decodes a file that a user wrote.
+///
+/// # Errors
+/// Fails if the bytes are invalid or include a NUL character, as UTF-16 without a BOM does.
+pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, NotText> {
+    let (text, _, has_errors) = UTF_8.decode(bytes);
+    if has_errors || text.contains('\0') {
+        return Err(NotText);
+    }
+    Ok(text)
 }
 
-/// Returns whether a file starts with the byte order mark of UTF-8 or UTF-16.
-pub fn has_bom(bytes: &[u8]) -> bool {
-    matches!(
-        bytes,
-        [0xef, 0xbb, 0xbf, ..] | [0xff, 0xfe, ..] | [0xfe, 0xff, ..]
-    )
-}
-
-pub fn is_utf16(bytes: &[u8]) -> bool {
-    utf16_units(bytes).is_some()
-}
-
-/// Decodes a file without its byte order mark. Returns `None` unless it is valid UTF-8 or UTF-16.
-pub fn decode(bytes: &[u8]) -> Option<String> {
-    let text = match utf16_units(bytes) {
-        Some(_) if !bytes.len().is_multiple_of(2) => return None,
-        Some(units) => String::from_utf16(&units).ok()?,
-        None => String::from_utf8(bytes.into()).ok()?,
-    };
-    Some(without_bom(&text).into())
-}
-
-/// Like [`decode`], but replaces invalid characters. The file may be binary, so it only counts as
-/// UTF-16 if it has a byte order mark, as when Windows PowerShell wrote it.
-pub fn decode_lossy(bytes: &[u8]) -> String {
-    let text = match utf16_units(bytes) {
-        Some(units) if has_bom(bytes) => String::from_utf16_lossy(&units),
-        _ => String::from_utf8_lossy(bytes).into_owned(),
-    };
-    without_bom(&text).into()
-}
-
-/// Recognizes UTF-16 by its byte order mark, or by two ASCII characters that take two bytes each.
-fn utf16_units(bytes: &[u8]) -> Option<Vec<u16>> {
-    let to_unit = match bytes {
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, 1..=0x7f, 0, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..] => u16::from_be_bytes,
-        _ => return None,
-    };
-    let (pairs, _) = bytes.as_chunks();
-    Some(pairs.iter().copied().map(to_unit).collect())
+/// Like [`decode`], but replaces invalid characters, for files that must never be rejected.
+pub fn decode_lossy(bytes: &[u8]) -> Cow<'_, str> {
+    UTF_8.decode(bytes).0
 }
 
 #[cfg(test)]
@@ -58,17 +36,21 @@ mod tests {
     #[test]
     fn a_byte_order_mark_names_the_encoding() {
         for bytes in [&b"\xef\xbb\xbfab"[..], b"\xff\xfea\0b\0", b"\xfe\xff\0a\0b"] {
-            assert_eq!(decode(bytes).as_deref(), Some("ab"));
+            assert_eq!(decode(bytes).as_deref(), Ok("ab"));
             assert_eq!(decode_lossy(bytes), "ab");
         }
     }
 
     #[test]
-    fn only_strict_decoding_guesses_the_encoding_and_rejects_damage() {
-        assert_eq!(decode(b"a\0b\0").as_deref(), Some("ab"));
-        assert_eq!(decode_lossy(b"a\0b\0"), "a\0b\0");
-
-        assert_eq!(decode(b"\xff\xfea\0b"), None);
-        assert_eq!(decode_lossy(b"\xff\xfea\0b"), "a");
+    fn other_encodings_are_never_guessed() {
+        for (bytes, lossy) in [
+            (&b"caf\xe9"[..], "caf\u{fffd}"),
+            (b"a\0b\0", "a\0b\0"),
+            (b"\xff\xfea\0b", "a\u{fffd}"),
+            (b"\xff\xfe\0\0a\0\0\0", "\0a\0"),
+        ] {
+            assert_eq!(decode(bytes), Err(NotText));
+            assert_eq!(decode_lossy(bytes), lossy);
+        }
     }
 }

@@ -4,8 +4,6 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::encoding::without_bom;
-
 /// The most kinds of characters, and the most lines for each, that are listed for one file.
 const MAX_LISTED: usize = 3;
 
@@ -41,7 +39,7 @@ pub fn describe(file: &str, text: &str) -> Vec<String> {
 /// Returns the places of each invisible character, keyed by the character and its name.
 fn find(text: &str) -> BTreeMap<(char, &'static str), Vec<Place>> {
     let mut found = BTreeMap::<_, Vec<Place>>::new();
-    for (content, line) in without_bom(text).lines().zip(1..) {
+    for (content, line) in text.lines().zip(1..) {
         let mut previous = ' ';
         for (character, column) in content.chars().zip(1..) {
             if let Some(name) = name(character, previous) {

@@ -63,6 +63,7 @@ pub fn explain(request: &Request<'_>, verdict: &mut Verdict) {
 
     file_notes::add(
         request.judge.dir(),
+        request.course,
         request.exercise,
         request.sources,
         verdict,

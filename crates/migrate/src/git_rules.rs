@@ -1,6 +1,6 @@
 //! Adds today's Git rules to a workspace that 0.15 or an earlier release created.
 
-use backlings_base::encoding::{decode_lossy, has_bom};
+use backlings_base::encoding::{decode, decode_lossy};
 use backlings_base::fs_util::write;
 use backlings_course::File;
 use backlings_progress::RealDisk;
@@ -49,7 +49,7 @@ pub(crate) fn add_git_rules(workspace: &Workspace) -> anyhow::Result<()> {
 
 /// Returns the lines of `rules` that a file doesn't have.
 fn lacking(file: &[u8], rules: &str) -> String {
-    let text = String::from_utf8_lossy(file);
+    let text = decode_lossy(file);
     let is_lacking = |rule: &&str| text.lines().all(|line| line != rule.trim_end());
     rules.split_inclusive('\n').filter(is_lacking).collect()
 }
@@ -61,12 +61,8 @@ fn with_rules(file: &Contents, [first, last]: &[String; 2]) -> Option<Vec<u8>> {
         _ => file.bytes()?,
     };
     // Git can't read UTF-16, and a byte order mark is only valid at the beginning.
-    let decoded = decode_lossy(old);
-    let old = if has_bom(old) {
-        decoded.as_bytes()
-    } else {
-        old
-    };
+    let decoded = decode(old);
+    let old = decoded.as_deref().map_or(old, str::as_bytes);
 
     let mut bytes = [lacking(old, first).as_bytes(), old].concat();
     if !bytes.is_empty() && !bytes.ends_with(b"\n") {

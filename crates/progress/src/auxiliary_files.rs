@@ -6,7 +6,7 @@ use std::io;
 use std::marker::PhantomData;
 use std::path::{Path, PathBuf};
 
-use backlings_base::encoding::without_bom;
+use backlings_base::encoding::decode_lossy;
 use backlings_base::logging::LogError;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -218,8 +218,8 @@ impl<T: StateData> StateFile<T> {
     }
 
     fn parse(&self, bytes: &[u8]) -> Result<T, String> {
-        let text = std::str::from_utf8(bytes).map_err(|_| "it is not valid UTF-8")?;
-        let text = without_bom(text).trim();
+        let text = decode_lossy(bytes);
+        let text = text.trim();
         if text.is_empty() {
             return Err("it is empty".into());
         }

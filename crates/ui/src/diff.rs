@@ -56,7 +56,7 @@ fn paint(line: &str, style: &Style) -> String {
 /// Compares one of the solution's files with the learner's copy of it.
 pub fn with_solution(yours: &Sources, solution: &File, style: &Style) -> String {
     let own = text_of(&yours.files, &solution.name);
-    let theirs = String::from_utf8_lossy(&solution.bytes).into_owned();
+    let theirs = solution.text().into_owned();
     if own == theirs {
         return format!(
             "{}: your code is identical to the solution\n",
@@ -92,7 +92,7 @@ pub fn with_earlier(current: &[File], earlier: &[File], style: &Style) -> String
 /// Returns a file's text with Unix line endings. A missing file is empty.
 fn text_of(files: &[File], name: &str) -> String {
     let file = files.iter().find(|file| file.name == name);
-    let text = file.map(|file| String::from_utf8_lossy(&file.bytes).replace("\r\n", "\n"));
+    let text = file.map(|file| file.text().replace("\r\n", "\n"));
     text.unwrap_or_default()
 }
 

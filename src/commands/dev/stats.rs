@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use anyhow::Context as _;
+use backlings_base::encoding::decode;
 use backlings_base::exit::Exit;
 use backlings_course::Course;
 use backlings_dev::check::LocalCache;
@@ -30,8 +31,9 @@ pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
     let mut guide: Option<Vec<_>> = None;
     for path in &options.guide {
-        let text = std::fs::read_to_string(path)
-            .with_context(|| format!("cannot read {}", path.display()))?;
+        let cannot_read = || format!("cannot read {}", path.display());
+        let bytes = std::fs::read(path).with_context(cannot_read)?;
+        let text = decode(&bytes).with_context(cannot_read)?;
         let lines = stats::guide_lines(&text).with_context(|| path.display().to_string())?;
         guide.get_or_insert_default().extend(lines);
     }

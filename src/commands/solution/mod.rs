@@ -160,7 +160,7 @@ fn text(context: &Context, exercise: &Exercise, diff: bool) -> anyhow::Result<St
         if exercise.files.len() > 1 {
             text.push_str(&format!("{}\n", style.paint(Tone::Dim, &file.name)));
         }
-        text.push_str(&escape_controls(&String::from_utf8_lossy(&file.bytes)));
+        text.push_str(&escape_controls(&file.text()));
     }
     Ok(text)
 }

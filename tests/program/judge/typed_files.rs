@@ -59,7 +59,7 @@ fn invisible_characters_and_the_encoding_are_named() {
         .encode_utf16()
         .flat_map(u16::to_le_bytes);
     let said = judge(&project, Vec::from_iter(utf16), 1);
-    assert!(said.contains("a.json is encoded as UTF-16"), "{said}");
+    assert!(said.contains("a.json looks like UTF-16"), "{said}");
 }
 
 #[test]

@@ -2,7 +2,6 @@
 
 use std::cell::OnceCell;
 
-use backlings_base::encoding::without_bom;
 use backlings_base::syntax::{Code, Syntax};
 use backlings_base::text::one_line;
 
@@ -125,8 +124,8 @@ impl<'a> LearnerCode<'a> {
 }
 
 fn lines_of(file: &File) -> Vec<Line<'_>> {
-    let text = str::from_utf8(&file.bytes).unwrap_or_default();
-    let text = searched_part(without_bom(text));
+    let text = file.text();
+    let text = searched_part(&text);
     let statement_lines = problem_text::header(&file.name, text).lines().count();
 
     (1..)

@@ -9,7 +9,7 @@ pub(crate) mod toml_reader;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 
-use backlings_base::encoding::{BOM, without_bom};
+use backlings_base::encoding::{decode, decode_lossy};
 
 use crate::{ContentHash, CourseError, Embedded};
 
@@ -30,9 +30,9 @@ impl File {
         }
     }
 
-    /// Returns the contents as text, replacing invalid UTF-8.
+    /// Returns the contents as text, without a byte order mark. Invalid characters are replaced.
     pub fn text(&self) -> Cow<'_, str> {
-        String::from_utf8_lossy(&self.bytes)
+        decode_lossy(&self.bytes)
     }
 }
 
@@ -126,17 +126,17 @@ impl Bundle {
     /// or checked out. Use [`Self::read`] where the exact bytes matter.
     ///
     /// # Errors
-    /// Fails if the file is missing, unreadable or not valid UTF-8.
+    /// Fails if the file is missing, unreadable or in an unsupported encoding.
     pub fn text(&self, path: &str) -> Result<Cow<'static, str>, CourseError> {
-        let not_utf8 = || CourseError::NotUtf8 {
-            path: self.describe(path),
-        };
         let text = match self.read(path)? {
-            Cow::Borrowed(bytes) => Cow::Borrowed(str::from_utf8(bytes).map_err(|_| not_utf8())?),
-            Cow::Owned(bytes) => Cow::Owned(String::from_utf8(bytes).map_err(|_| not_utf8())?),
+            Cow::Borrowed(bytes) => decode(bytes),
+            Cow::Owned(bytes) => decode(&bytes).map(|text| text.into_owned().into()),
         };
-        if text.starts_with(BOM) || text.contains('\r') {
-            let text = without_bom(&text);
+        let text = text.map_err(|_| CourseError::NotUtf8 {
+            path: self.describe(path),
+        })?;
+
+        if text.contains('\r') {
             return Ok(Cow::Owned(text.replace("\r\n", "\n")));
         }
         Ok(text)

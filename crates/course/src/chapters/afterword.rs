@@ -69,7 +69,7 @@ impl Course {
     pub fn after(&self, exercise: &Exercise) -> String {
         self.bundle
             .file(&exercise.afterword_dir(), "after.md")
-            .map(|file| String::from_utf8_lossy(&file.bytes).into_owned())
+            .map(|file| file.text().into_owned())
             .unwrap_or_default()
     }
 }

@@ -3,6 +3,7 @@
 //! The seed is one of the learner's files, so the judge, `grade`, cargo and snapshots all see the
 //! same one. It isn't stored in the course. Each cause has a solution directory of its own.
 
+use backlings_base::encoding::decode_lossy;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::{Exercise, ExerciseKind};
@@ -62,9 +63,7 @@ pub(crate) fn seed_file(seed: u64) -> File {
 
 /// Reads the number on the first line that isn't blank or a comment, as `prodsim::cause` does.
 fn parse_seed(bytes: &[u8]) -> Option<u64> {
-    // Keeping only ASCII also decodes UTF-16 and removes a byte order mark.
-    let ascii = bytes.iter().filter(|byte| (1..128).contains(*byte));
-    let text: String = ascii.map(|byte| char::from(*byte)).collect();
+    let text = decode_lossy(bytes);
     let mut lines = text.lines().map(str::trim);
     let line = lines.find(|line| !line.is_empty() && !line.starts_with('#'))?;
     line.parse().ok()

@@ -1,6 +1,6 @@
 //! `backlings.toml`, the file in a project that says how to build and start it.
 
-use backlings_base::encoding::without_bom;
+use backlings_base::encoding::decode;
 use serde::{Deserialize, Deserializer};
 
 use crate::{File, LabServer, Language};
@@ -47,7 +47,7 @@ pub enum ConfigError {
     TooLarge { mebibytes: u64 },
     #[error("{CONFIG} is not a file, or is a link to a file that doesn't exist")]
     NotAFile,
-    #[error("{CONFIG} is not UTF-8; save it with that encoding")]
+    #[error("{CONFIG} is not valid UTF-8; save it as UTF-8")]
     NotUtf8,
     #[error("{CONFIG} is invalid: {0}")]
     Invalid(#[from] Box<toml::de::Error>),
@@ -65,8 +65,7 @@ impl ProjectConfig {
     pub fn among(files: &[File]) -> Result<Self, ConfigError> {
         let file = files.iter().find(|file| file.name == CONFIG);
         let bytes = &file.ok_or(ConfigError::Missing)?.bytes;
-        let text = str::from_utf8(bytes).map_err(|_| ConfigError::NotUtf8)?;
-        let text = without_bom(text);
+        let text = decode(bytes).map_err(|_| ConfigError::NotUtf8)?;
 
         let table: toml::Table = text.parse().map_err(Box::new)?;
         if let Some(key) = WORKSPACE_SETTINGS
@@ -76,7 +75,7 @@ impl ProjectConfig {
             return Err(ConfigError::WorkspaceSetting(key));
         }
 
-        let config: Self = toml::from_str(text).map_err(Box::new)?;
+        let config: Self = toml::from_str(&text).map_err(Box::new)?;
         if config.start.is_empty() || config.start.iter().any(|word| word.contains('\n')) {
             return Err(ConfigError::BadStart);
         }

@@ -1,7 +1,6 @@
 //! Decides whether a wrong answer's hint can be true of the learner's code. Two mistakes may fail the
 //! same tests with the same messages, so the failures alone don't settle that.
 
-use backlings_base::encoding::without_bom;
 use backlings_base::syntax::{Code, Syntax};
 use backlings_base::text::{is_word_break, one_line};
 
@@ -65,8 +64,7 @@ impl WrongAnswer {
 /// about the SQL or the script in one.
 fn without_comments(file: &File) -> String {
     let text = file.text();
-    let text = without_bom(&text);
-    let text = &text[problem_text::header(&file.name, text).len()..];
+    let text = &text[problem_text::header(&file.name, &text).len()..];
 
     let syntax = Syntax::of(&file.name);
     let code = Code::new(syntax, text);

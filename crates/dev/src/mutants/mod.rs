@@ -190,7 +190,7 @@ impl MutantRunner<'_> {
             }
             let code = file.text();
             let stub = match stubs.iter().find(|stub| stub.name == file.name) {
-                Some(stub_file) => String::from_utf8_lossy(&stub_file.bytes),
+                Some(stub_file) => stub_file.text(),
                 None => "".into(),
             };
 

@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::Path;
 
-use backlings_base::encoding::without_bom;
+use backlings_base::encoding::decode;
 use backlings_base::fs_util::entries;
 use backlings_base::syntax::{Code, Syntax};
 use backlings_base::text::{has_word, is_word_break};
@@ -91,7 +91,8 @@ fn go_reason(path: &Path, name: &str, errors: &str) -> Option<&'static str> {
     if !name.ends_with(".go") || !metadata.is_file() || metadata.len() > MAX_SOURCE_BYTES {
         return None;
     }
-    let code = fs::read_to_string(path).ok()?;
+    let bytes = fs::read(path).ok()?;
+    let code = decode(&bytes).ok()?;
     let parsed = Code::new(Syntax::GO, &code);
     let mentions_name_after = |prefix: &str| {
         let mut names = errors
@@ -110,7 +111,7 @@ fn go_reason(path: &Path, name: &str, errors: &str) -> Option<&'static str> {
         "it is a test file"
     } else if name.starts_with(['.', '_']) {
         "Go ignores a file whose name starts with `_` or `.`"
-    } else if without_bom(&code).starts_with("// # ") {
+    } else if code.starts_with("// # ") {
         "it starts with a problem statement, like a backup of an answer"
     } else {
         "its `package` line differs from your answer's"

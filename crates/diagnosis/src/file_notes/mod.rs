@@ -8,13 +8,14 @@ mod left_out;
 use std::collections::HashSet;
 use std::path::Path;
 
-use backlings_base::encoding::{is_utf16, without_bom};
+use backlings_base::encoding::decode;
 use backlings_base::syntax::{Syntax, Token, file_type};
 use backlings_base::{invisible, punctuation};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{
-    Exercise, ExerciseKind, File, Language, did_you_mean, is_schema_file, problem_text,
+    Course, Exercise, ExerciseKind, File, Language, did_you_mean, is_schema_file, problem_text,
 };
+use backlings_judge::prebuilt::reads_answer_at_run_time;
 use backlings_judge::{Sources, Verdict, VerdictKind};
 
 const MAX_NOTES: usize = 4;
@@ -50,7 +51,13 @@ fn role(exercise: &Exercise, file: &File) -> Role {
 }
 
 /// Adds the notes about `sources` to their verdict.
-pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verdict: &mut Verdict) {
+pub(crate) fn add(
+    workspace: &Path,
+    course: &Course,
+    exercise: &Exercise,
+    sources: &Sources,
+    verdict: &mut Verdict,
+) {
     if matches!(verdict.kind, VerdictKind::Environment { .. }) {
         return;
     }
@@ -67,7 +74,10 @@ pub(crate) fn add(workspace: &Path, exercise: &Exercise, sources: &Sources, verd
         match role(exercise, file) {
             // Code that passes can't have a problem with its contents.
             Role::Code if verdict.passed() => {}
-            Role::Code | Role::TestedFile => notes.extend(about_contents(file)),
+            Role::Code | Role::TestedFile => {
+                notes.extend(about_encoding(course, exercise, file));
+                notes.extend(about_contents(file));
+            }
             Role::UntestedConfiguration => ignored_paths.push(&file.name),
             Role::Other => {}
         }
@@ -143,25 +153,29 @@ fn format_of(path: &str) -> &str {
     }
 }
 
+/// Points out UTF-16, which compilers and most other tools reject with an obscure error.
+fn about_encoding(course: &Course, exercise: &Exercise, file: &File) -> Option<String> {
+    let is_decoded_by_us = file.name == CONFIG || reads_answer_at_run_time(course, exercise);
+    (!is_decoded_by_us && file.bytes.contains(&0))
+        .then(|| format!("{} looks like UTF-16. Save it as UTF-8.", file.name))
+}
+
 /// Returns notes about problems that are hard to see in an editor, such as invisible characters.
 fn about_contents(File { name, bytes }: &File) -> Vec<String> {
-    if is_utf16(bytes) {
-        return vec![format!("{name} is encoded as UTF-16. Save it as UTF-8.")];
-    }
-    let Ok(text) = str::from_utf8(bytes) else {
+    let Ok(text) = decode(bytes) else {
         return Vec::new();
     };
 
-    let mut notes = invisible::describe(name, text);
+    let mut notes = invisible::describe(name, &text);
     if format_of(name) == "json"
-        && let Some((line, key)) = repeated_json_key(text)
+        && let Some((line, key)) = repeated_json_key(&text)
     {
         notes.push(format!(
             "{name}:{line} has the key {key:?} twice in one object. Only the last value counts."
         ));
     }
     if is_schema_file(name)
-        && let Some(line) = first_query(text)
+        && let Some(line) = first_query(&text)
     {
         notes.push(format!("The tests ignore the query at {name}:{line}."));
     }
@@ -171,7 +185,7 @@ fn about_contents(File { name, bytes }: &File) -> Vec<String> {
 /// Returns the line of the first `SELECT` or `EXPLAIN` statement that isn't in a trigger's body
 /// or among the scratch queries.
 fn first_query(sql: &str) -> Option<usize> {
-    let mut rest = without_bom(sql);
+    let mut rest = sql;
     let mut starts_statement = true;
     let mut in_trigger = false;
 

@@ -1,6 +1,5 @@
 //! Searches a file of any format for the line numbers and the values in a message.
 
-use backlings_base::encoding::without_bom;
 use backlings_base::iter::only;
 use backlings_base::syntax::Syntax;
 use backlings_course::File;
@@ -29,7 +28,7 @@ pub(super) struct Line<'t> {
 impl Text {
     pub fn new(file: &File) -> Self {
         let text = file.text();
-        let lines = without_bom(&text).lines().take(MAX_LINES);
+        let lines = text.lines().take(MAX_LINES);
         Self {
             name: file.name.clone(),
             lines: lines

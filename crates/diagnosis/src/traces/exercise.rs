@@ -1,5 +1,7 @@
 //! Turns the stack of a code exercise's test into a trace.
 
+use std::borrow::Cow;
+
 use backlings_base::text::indentation;
 use backlings_judge::source_lines::{code, loop_keyword};
 use backlings_judge::{Frame, Location, Request, Stack, Trace, TraceKind};
@@ -40,7 +42,8 @@ pub(crate) fn frame(request: &Request<'_>, location: &Location) -> Option<Frame>
 pub(crate) fn hang(request: &Request<'_>, locations: &[Location]) -> Option<Trace> {
     let frame = locations.iter().find_map(|it| frame(request, it))?;
     let enclosing_loop = locations.iter().find_map(|location| {
-        let lines = lines_up_to(request, location)?;
+        let text = code_at(request, location)?;
+        let lines: Vec<&str> = text.lines().take(location.line?).collect();
         enclosing_loop(&lines)
     });
 
@@ -56,15 +59,14 @@ pub(crate) fn hang(request: &Request<'_>, locations: &[Location]) -> Option<Trac
     })
 }
 
-/// Returns the lines of the learner's file up to `location`.
-fn lines_up_to<'a>(request: &Request<'a>, location: &Location) -> Option<Vec<&'a str>> {
+/// Returns the text of the learner's file that `location` is in.
+fn code_at<'a>(request: &Request<'a>, location: &Location) -> Option<Cow<'a, str>> {
     let file = request
         .sources
         .files
         .iter()
         .find(|it| it.name == location.path)?;
-    let text = code(file, request.exercise.runner())?;
-    Some(text.lines().take(location.line?).collect())
+    code(file, request.exercise.runner())
 }
 
 /// Returns the number of the line that starts the loop around the last of `lines`. A loop over a

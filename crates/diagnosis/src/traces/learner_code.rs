@@ -4,7 +4,6 @@ use std::collections::HashMap;
 use std::fmt;
 use std::path::Path;
 
-use backlings_base::encoding::without_bom;
 use backlings_base::iter::only;
 use backlings_base::syntax::{Code, Syntax};
 use backlings_course::File;
@@ -120,7 +119,7 @@ impl<'a> LearnerCode<'a> {
 
 /// Returns a file's code, in which to search for names.
 pub(super) fn parse(file: &File) -> Code {
-    Code::new(Syntax::of(&file.name), without_bom(&file.text()))
+    Code::new(Syntax::of(&file.name), &file.text())
 }
 
 /// Replaces the escapes in a URL's path, such as `%20`.
@@ -139,7 +138,7 @@ impl SourceLine<'_> {
     /// Returns the line's text, which is empty if the file has no such line.
     pub(super) fn code(self) -> String {
         let text = self.file.text();
-        let mut lines = without_bom(&text).lines();
+        let mut lines = text.lines();
         let line = lines.nth(self.number.saturating_sub(1)).unwrap_or_default();
         line.trim().chars().take(MAX_CODE_CHARS).collect()
     }

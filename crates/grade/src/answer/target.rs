@@ -50,7 +50,7 @@ impl<'a> Target<'a> {
 
         let main_name = &exercise.files[0];
         let main_code = match stub.iter().find(|file| file.name == *main_name) {
-            Some(file) => String::from_utf8_lossy(&file.bytes),
+            Some(file) => file.text(),
             None => "".into(),
         };
         let signature = Signature::of(main_name, &main_code);

@@ -4,12 +4,12 @@ use backlings_base::encoding;
 use backlings_base::text::is_word_break;
 use backlings_course::problem_text;
 
-/// Converts text to UTF-8 with Unix line endings and no byte order mark. Anything that is neither
-/// UTF-8 nor UTF-16 is returned unchanged.
+/// Converts text to UTF-8 with Unix line endings and no byte order mark. Anything that can't
+/// be decoded is returned unchanged.
 pub(super) fn normalize(bytes: &[u8]) -> Vec<u8> {
     match encoding::decode(bytes) {
-        Some(text) => text.replace("\r\n", "\n").into(),
-        None => bytes.into(),
+        Ok(text) => text.replace("\r\n", "\n").into(),
+        Err(_) => bytes.into(),
     }
 }
 

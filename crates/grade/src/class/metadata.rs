@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::io::Read as _;
 
 use anyhow::{Result, ensure};
-use backlings_base::encoding::without_bom;
+use backlings_base::encoding::{decode, decode_lossy};
 use backlings_base::logging::LogError as _;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
@@ -77,7 +77,7 @@ pub(super) fn gradescope(file: &Source) -> Result<HashMap<String, Metadata>> {
         "the file is larger than 1 GiB"
     );
 
-    parse_gradescope(&String::from_utf8_lossy(&bytes))
+    parse_gradescope(&decode(&bytes)?)
 }
 
 fn parse_gradescope(text: &str) -> Result<HashMap<String, Metadata>> {
@@ -105,7 +105,6 @@ fn parse_entries(documents: &[String]) -> Result<HashMap<String, GradescopeEntry
 /// Splits the text at the markers that start and end a YAML document. In an export, more entries can
 /// follow a `...` without a `---`, which the parser rejects.
 fn split_documents(text: &str) -> Vec<String> {
-    let text = without_bom(text);
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     let is_marker =
         |line: &&str| matches!(line.trim_end(), "---" | "...") || line.starts_with("%YAML");
@@ -128,7 +127,7 @@ fn parse_time(text: &str) -> Option<Timestamp> {
 /// Reads the first line of a Blackboard receipt, such as `Name: Ana Ruiz (aruiz)`, in any language.
 pub(super) fn blackboard(receipt: &Source) -> Option<Student> {
     let start = read_start(receipt, 512).log_error("reading a Blackboard receipt")?;
-    let start = String::from_utf8_lossy(&start);
+    let start = decode_lossy(&start);
 
     // Chinese and Japanese use full-width punctuation.
     let (_, student) = start.lines().next()?.split_once([':', '：'])?;
@@ -154,7 +153,7 @@ mod tests {
 
     #[test]
     fn every_form_of_a_submission_time_is_read() {
-        let text = "\u{feff}---
+        let text = "---
 submission_1:
   :created_at: &1 2030-01-02 09:00:00.000000000 -08:00
 submission_2:

@@ -52,16 +52,22 @@ impl OwnMain {
 }
 
 /// Returns the code of `main`. Only in Go can that be in any of the files.
-fn main_lines<'a>(exercise: &Exercise, files: &'a [File]) -> Vec<&'a str> {
+fn main_lines(exercise: &Exercise, files: &[File]) -> Vec<String> {
     let runner = exercise.runner();
-    files
+    let sources = files
         .iter()
         .filter(|file| runner == Runner::Go || file.name == exercise.main_file())
-        .filter_map(|file| source_lines::code(file, runner))
-        .flat_map(|code| source_lines::marking_main(code, runner))
-        .filter(|(line, is_in_main)| *is_in_main && !line.trim().is_empty())
-        .map(|(line, _)| line.trim_end())
-        .collect()
+        .filter_map(|file| source_lines::code(file, runner));
+
+    let mut lines = Vec::new();
+    for code in sources {
+        for (line, is_in_main) in source_lines::marking_main(&code, runner) {
+            if is_in_main && !line.trim().is_empty() {
+                lines.push(line.trim_end().into());
+            }
+        }
+    }
+    lines
 }
 
 /// What `main` did.
@@ -121,8 +127,10 @@ impl Request<'_> {
             Runner::Rust => ("main", RUST_TEST.into()),
             Runner::Python => ("main", PYTHON_TEST.into()),
             Runner::Go => {
-                let mut files = self.sources.files.iter();
-                let package = files.find_map(|it| go::package(source_lines::code(it, Runner::Go)?));
+                let files = self.sources.files.iter();
+                let package = files
+                    .filter_map(|file| source_lines::code(file, Runner::Go))
+                    .find_map(|code| go::package(&code).map(String::from));
                 let package = package.unwrap_or_default();
                 ("OwnMain", format!("package {package}\n\n{GO_TEST}"))
             }

@@ -6,7 +6,6 @@
 
 use std::ops::Range;
 
-use backlings_base::encoding::without_bom;
 use proc_macro2::{TokenStream, TokenTree};
 
 use crate::sources::rust_source::tokens::is_punct;
@@ -14,7 +13,7 @@ use crate::sources::rust_source::tokens::is_punct;
 /// Makes `source` work inside `module`, and read the files of the `answer` at run time. Source that
 /// can't be tokenized is returned unchanged, so that the compiler reports the error.
 pub(super) fn adapt(source: &str, module: &str, answer: &[String]) -> String {
-    let mut source = without_bom(source).to_string();
+    let mut source = source.to_string();
     let mut adapter = Adapter {
         module,
         answer,

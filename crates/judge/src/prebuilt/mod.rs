@@ -16,6 +16,7 @@ pub use program::Unavailable;
 
 use std::path::{Path, PathBuf};
 
+use backlings_base::encoding::decode;
 use backlings_course::{Course, CourseError, Exercise, ExerciseKind, File, Runner};
 
 use crate::cache::fingerprint;
@@ -134,20 +135,31 @@ fn can_be_prebuilt(exercise: &Exercise) -> bool {
 
 /// Returns whether the tests read the answer through `kit/testing/learner-files`, so the compiler never
 /// sees it.
-pub(crate) fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> bool {
+pub fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> bool {
     let crates = &course.group(exercise).crates;
     matches!(exercise.kind, ExerciseKind::Files) && crates.iter().any(|it| it == "learner_files")
 }
 
-/// Reports the answer's files that aren't UTF-8, which `include_str!` rejects at compile time.
-pub(crate) fn encoding_errors(exercise: &Exercise, files: &[File]) -> Vec<Diagnostic> {
+/// Reports the answer's files that the tests can't decode. `include_str!` only accepts UTF-8.
+pub(crate) fn encoding_errors(
+    course: &Course,
+    exercise: &Exercise,
+    files: &[File],
+) -> Vec<Diagnostic> {
+    let is_invalid = |file: &&File| {
+        if reads_answer_at_run_time(course, exercise) {
+            decode(&file.bytes).is_err()
+        } else {
+            str::from_utf8(&file.bytes).is_err()
+        }
+    };
     let answer = files.iter().filter(|it| exercise.files.contains(&it.name));
-    let invalid = answer.filter(|it| std::str::from_utf8(&it.bytes).is_err());
+    let invalid = answer.filter(is_invalid);
     let describe = |file: &File| {
         let path = format!("{}/{}", exercise.dir(), file.name);
         Diagnostic {
             level: Level::Error,
-            rendered: format!("error: {path} is not UTF-8; save it with that encoding\n"),
+            rendered: format!("error: {path} is not valid UTF-8; save it as UTF-8\n"),
             location: Some(Location::new(path, 1).with_column(1)),
         }
     };

@@ -1,20 +1,21 @@
 //! Reads and rewrites the lines of an answer to a code exercise.
 
-use backlings_base::encoding::without_bom;
+use std::borrow::Cow;
+
+use backlings_base::encoding::decode;
 use backlings_base::text::indentation;
 use backlings_course::{File, Runner};
 
 use crate::Sources;
 
 /// Returns a file's text, if it is code in the runner's language.
-pub fn code(file: &File, runner: Runner) -> Option<&str> {
+pub fn code(file: &File, runner: Runner) -> Option<Cow<'_, str>> {
     let (_, extension) = file.name.rsplit_once('.')?;
     if extension != runner.extension() {
         return None;
     }
 
-    let text = str::from_utf8(&file.bytes).ok()?;
-    Some(without_bom(text))
+    decode(&file.bytes).ok()
 }
 
 /// Returns each line, and whether it is part of `main`. In Python, that means a `__main__` block or a

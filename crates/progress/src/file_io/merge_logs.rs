@@ -4,7 +4,7 @@ use std::collections::{HashSet, VecDeque};
 use std::io;
 use std::path::Path;
 
-use backlings_base::encoding::BOM;
+use backlings_base::encoding::decode_lossy;
 use jiff::Timestamp;
 use serde::Deserialize;
 
@@ -16,10 +16,11 @@ use crate::error::StateError;
 const MAX_BYTES: u64 = 256 * 1024 * 1024;
 
 /// Reads a whole log. A missing log is empty.
-pub fn read(disk: &dyn Disk, path: &Path) -> Result<Vec<u8>, StateError> {
+pub fn read(disk: &dyn Disk, path: &Path) -> Result<String, StateError> {
     match atomic_write::read(disk, path, MAX_BYTES) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
-        read => read.map_err(StateError::io("read", path)),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(String::new()),
+        Err(error) => Err(StateError::io("read", path)(error)),
+        Ok(bytes) => Ok(decode_lossy(&bytes).into_owned()),
     }
 }
 
@@ -71,8 +72,8 @@ pub fn merge(disk: &dyn Disk, log: &Path, copy: &Path) -> Result<(), StateError>
 pub fn remove_markers(disk: &dyn Disk, log: &Path) -> Result<(), StateError> {
     log::info!("removing the conflict markers from {}", log.display());
 
-    let bytes = read(disk, log)?;
-    let mut entries: Vec<&[u8]> = lines(&bytes).map(git_merge::without_diff_sign).collect();
+    let text = read(disk, log)?;
+    let mut entries: Vec<&[u8]> = lines(&text).map(git_merge::without_diff_sign).collect();
     entries.retain(|line| !line.is_empty());
 
     let sections: Vec<_> = entries.split(|line| git_merge::is_marker(line)).collect();
@@ -93,9 +94,8 @@ fn write(disk: &dyn Disk, log: &Path, lines: &[&[u8]]) -> Result<(), StateError>
     atomic_write::replace(disk, log, &bytes)
 }
 
-fn lines(log: &[u8]) -> impl Iterator<Item = &[u8]> {
-    let log = log.strip_prefix(BOM.as_bytes()).unwrap_or(log);
-    let lines = log.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii);
+fn lines(log: &str) -> impl Iterator<Item = &[u8]> {
+    let lines = log.lines().map(|line| line.as_bytes().trim_ascii());
     lines.filter(|line| !line.is_empty())
 }
 

@@ -1,8 +1,9 @@
 //! Splits the history into the lines that may be entries.
 
+use std::borrow::Cow;
 use std::io::{self, BufRead, BufReader, Read};
 
-use backlings_base::encoding::without_bom;
+use backlings_base::encoding::decode_lossy;
 
 use crate::file_io::git_merge;
 
@@ -62,7 +63,7 @@ impl<R: Read> Lines<R> {
             match text_of(&self.bytes) {
                 Some(text) => {
                     self.text.clear();
-                    self.text.push_str(text);
+                    self.text.push_str(&text);
                     return Ok(Some((start, &self.text)));
                 }
                 None if self.bytes.trim_ascii().is_empty() => {}
@@ -74,9 +75,7 @@ impl<R: Read> Lines<R> {
 }
 
 /// Returns a line's text if it begins like a JSON object.
-fn text_of(bytes: &[u8]) -> Option<&str> {
-    // Validating the whole line as UTF-8 is faster than validating each string separately.
-    let text = str::from_utf8(git_merge::without_diff_sign(bytes.trim_ascii())).ok()?;
-    let text = without_bom(text);
+fn text_of(bytes: &[u8]) -> Option<Cow<'_, str>> {
+    let text = decode_lossy(git_merge::without_diff_sign(bytes.trim_ascii()));
     text.starts_with('{').then_some(text)
 }

@@ -1,7 +1,7 @@
 //! Serializes and parses `progress.toml`. The parser detects truncation and salvages as much as it
 //! can from a corrupted file.
 
-use backlings_base::encoding::without_bom;
+use backlings_base::encoding::{decode, decode_lossy};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use toml::Spanned;
@@ -156,14 +156,13 @@ fn has_last_line(text: &str) -> bool {
 /// Parses a progress file. This never fails: in the worst case, it returns [`Parsed::Damaged`] with
 /// no data.
 pub fn parse(bytes: &[u8]) -> Parsed {
-    let text = String::from_utf8_lossy(bytes);
-    let text = without_bom(&text);
+    let mut parser = Parser::default();
+    let text = &decode(bytes).unwrap_or_else(|_| {
+        parser.report("it is not valid UTF-8");
+        decode_lossy(bytes)
+    });
     let (table, errors) = DeTable::parse_recoverable(text);
 
-    let mut parser = Parser::default();
-    if std::str::from_utf8(bytes).is_err() {
-        parser.report("it is not valid UTF-8");
-    }
     if text.trim().is_empty() {
         parser.report("it is empty");
     } else if !has_last_line(text) {

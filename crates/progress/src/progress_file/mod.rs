@@ -12,6 +12,8 @@ pub(crate) mod recover;
 use std::io;
 use std::path::Path;
 
+use backlings_base::encoding::decode;
+
 use crate::error::StateError;
 use crate::file_io::disk::Disk;
 use crate::file_io::{atomic_write, git_merge};
@@ -76,9 +78,9 @@ impl ProgressFile {
 
     fn parse(bytes: Vec<u8>) -> Self {
         let parsed = format::parse(&bytes);
-        if let Ok(text) = str::from_utf8(&bytes)
-            && is_merged(text, &parsed)
-            && let Some(merged) = Self::parse_merged(text)
+        if let Ok(text) = decode(&bytes)
+            && is_merged(&text, &parsed)
+            && let Some(merged) = Self::parse_merged(&text)
         {
             return merged;
         }

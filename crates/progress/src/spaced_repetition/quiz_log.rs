@@ -6,7 +6,6 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
-use backlings_base::encoding::without_bom;
 use backlings_base::logging::LogError;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -77,9 +76,8 @@ impl QuizLog {
             ..Self::default()
         };
 
-        let bytes = merge_logs::read(&RealDisk, &log.path())?;
-        let text = String::from_utf8_lossy(&bytes);
-        let lines = without_bom(&text).lines();
+        let text = merge_logs::read(&RealDisk, &log.path())?;
+        let lines = text.lines();
         let lines = lines.map(|line| git_merge::without_diff_sign(line.trim().as_bytes()));
 
         // Git repeats lines if two computers have each merged the other's work.

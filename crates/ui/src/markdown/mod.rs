@@ -8,7 +8,6 @@ mod unwrap;
 
 pub use unwrap::unwrap_paragraphs;
 
-use backlings_base::encoding::without_bom;
 use backlings_base::text::{self, shell};
 use backlings_course::{Figure, from_heading};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
@@ -23,7 +22,7 @@ const RULE_WIDTH: usize = 20;
 
 /// Renders `source` as lines of at most `columns` columns.
 pub fn lines(source: &str, columns: usize, style: &Style) -> Vec<String> {
-    let source = backlings_course::escape_controls(without_bom(source));
+    let source = backlings_course::escape_controls(source);
     let mut page = Page {
         source: &source,
         columns: columns.max(1),

@@ -197,9 +197,9 @@ fn character_references_cannot_produce_escape_sequences() {
 }
 
 #[test]
-fn a_byte_order_mark_and_crlf_change_nothing() {
+fn crlf_changes_nothing() {
     let source = "# Title\n\n- a\n  b\n\n```\nx\n\ny\n```\n";
-    let saved = format!("\u{feff}{}", source.replace('\n', "\r\n"));
+    let saved = source.replace('\n', "\r\n");
     assert_eq!(plain(&saved, 20), plain(source, 20));
 }
 

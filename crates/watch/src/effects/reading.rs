@@ -162,7 +162,7 @@ impl EffectRunner {
         let variant = incidents::variant(&self.workspace, exercise)?;
         let mut files = Vec::new();
         for file in course.changed_by_solution(&variant)? {
-            let text = String::from_utf8_lossy(&file.bytes);
+            let text = file.text();
             // Skip the problem statement, which the learner has already read.
             let statement_end = problem_text::header(&file.name, &text).len();
             let code = text[statement_end..].trim_start().to_string();

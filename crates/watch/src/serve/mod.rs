@@ -484,7 +484,7 @@ impl Session {
         };
 
         let picks_its_own_port = sources.files.iter().any(|file| {
-            let text = String::from_utf8_lossy(&file.bytes);
+            let text = file.text();
             file.name == test.file
                 && text.contains("\"127.0.0.1:0\"")
                 && !text.contains(PORT_VARIABLE)

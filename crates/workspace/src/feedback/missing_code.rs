@@ -1,5 +1,6 @@
 //! Finds the line at which to open an exercise in the editor.
 
+use backlings_base::encoding::decode_lossy;
 use backlings_course::steps;
 use backlings_judge::Location;
 
@@ -17,7 +18,7 @@ pub fn missing_code(copy: WorkingCopy<'_>) -> Option<Location> {
     };
     paths.iter().find_map(|path| {
         let bytes = std::fs::read(copy.workspace.root().join(path)).ok()?;
-        let text = String::from_utf8_lossy(&bytes);
+        let text = decode_lossy(&bytes);
         let step = steps::in_file(exercise, path, &text)
             .first()
             .map(|it| it.line);

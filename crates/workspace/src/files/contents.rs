@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::{fs, io};
 
+use backlings_base::encoding::decode;
 use backlings_progress::Snapshot;
 
 /// What is at a path in the workspace.
@@ -48,8 +49,8 @@ impl Contents {
             .is_some_and(|own| own.iter().filter(is_kept).eq(bytes.iter().filter(is_kept)))
     }
 
-    /// Returns the contents of a UTF-8 file.
+    /// Returns the contents of a text file.
     pub(crate) fn text(&self) -> Option<String> {
-        String::from_utf8(self.bytes()?.into()).ok()
+        Some(decode(self.bytes()?).ok()?.into_owned())
     }
 }

@@ -5,6 +5,7 @@ use std::fs;
 use std::io::ErrorKind::{NotADirectory, NotFound};
 use std::path::PathBuf;
 
+use backlings_base::encoding::decode_lossy;
 use backlings_base::fs_util::create_parent;
 use backlings_base::logging::LogError;
 use backlings_course::python::HELPER_PARTS;
@@ -119,7 +120,7 @@ impl Layout {
 
 pub(crate) fn layout(workspace: &Workspace) -> Layout {
     match fs::read(layout_path(workspace)) {
-        Ok(bytes) => Layout::Minimal(MinimalLayout::parse(&String::from_utf8_lossy(&bytes))),
+        Ok(bytes) => Layout::Minimal(MinimalLayout::parse(&decode_lossy(&bytes))),
         Err(error) if matches!(error.kind(), NotFound | NotADirectory) => Layout::Full,
         Err(_) => Layout::Minimal(MinimalLayout::default()),
     }

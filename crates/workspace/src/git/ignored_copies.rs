@@ -10,6 +10,7 @@ use std::path::PathBuf;
 use std::time::SystemTime;
 
 use anyhow::Context as _;
+use backlings_base::encoding::decode_lossy;
 use backlings_base::fs_util::{list_files, modified, read_cache, save, write_cache};
 use backlings_base::logging::LogError;
 use backlings_base::supervise::git;
@@ -150,7 +151,8 @@ fn add_rules(
     let mut rules: BTreeSet<String> = copies.iter().flat_map(|it| rules_for(it, dir)).collect();
 
     let path = workspace.root().join(dir).join(GITIGNORE);
-    let text = fs::read_to_string(&path).unwrap_or_else(|_| HEADER.into());
+    let bytes = fs::read(&path).unwrap_or_else(|_| HEADER.into());
+    let text = decode_lossy(&bytes).into_owned();
     for line in text.lines() {
         rules.remove(line);
     }

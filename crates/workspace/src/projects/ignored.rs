@@ -54,7 +54,7 @@ pub(super) fn keep_rules(current: &ProjectTree, new: ProjectTree) -> ProjectTree
 /// Appends `lines` to the `.gitignore` of `dir`.
 fn append_rules(mut tree: ProjectTree, dir: &str, lines: &str) -> ProjectTree {
     let name = format!("{dir}{GITIGNORE}");
-    let mut text = decode_lossy(tree.contents(&name).unwrap_or_default());
+    let mut text = decode_lossy(tree.contents(&name).unwrap_or_default()).into_owned();
     if !text.is_empty() && !text.ends_with('\n') {
         text.push('\n');
     }

@@ -3,7 +3,6 @@
 
 use std::fs;
 
-use backlings_base::encoding::without_bom;
 use backlings_base::fs_util::write;
 use backlings_course::merge::merge_config;
 use backlings_course::{File, Language, Runner};
@@ -143,8 +142,7 @@ fn gitignore(layout: &Layout) -> String {
 /// be valid.
 fn merge(path: &str, base: &[u8], learner: &[u8], new: &[u8]) -> Option<Vec<u8>> {
     let merged = merge_config(base, learner, new)?;
-    let text = without_bom(&merged);
-    if path.ends_with(".toml") && text.parse::<toml::Table>().is_err() {
+    if path.ends_with(".toml") && merged.parse::<toml::Table>().is_err() {
         return None;
     }
 
@@ -228,7 +226,7 @@ pub(super) fn add_exercises_member(workspace: &Workspace) -> anyhow::Result<Vec<
 }
 
 fn members(manifest: &str) -> Option<Vec<toml::Value>> {
-    let manifest: toml::Table = without_bom(manifest).parse().ok()?;
+    let manifest: toml::Table = manifest.parse().ok()?;
     let members = manifest.get("workspace")?.get("members")?;
     members.as_array().cloned()
 }

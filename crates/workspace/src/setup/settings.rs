@@ -4,7 +4,6 @@
 
 use std::io;
 
-use backlings_base::encoding::without_bom;
 use backlings_base::fs_util::write;
 use toml::Value;
 
@@ -66,7 +65,6 @@ impl Settings {
     /// Returns the settings that are valid, and the problems with the others.
     fn parse(text: &str) -> (Self, Vec<SettingsError>) {
         let mut settings = Self::default();
-        let text = without_bom(text);
         let table = match text.parse::<toml::Table>() {
             Ok(table) => table,
             Err(error) => {
@@ -109,7 +107,7 @@ pub fn read_settings(workspace: &Workspace) -> (Settings, Vec<SettingsError>) {
     let contents = Contents::of(&workspace.root().join(FILE));
     match (&contents, contents.text()) {
         (Contents::Missing, _) => (Settings::default(), Vec::new()),
-        (_, Some(text)) if !text.contains('\0') => Settings::parse(&text),
+        (_, Some(text)) => Settings::parse(&text),
         _ => (Settings::default(), vec![SettingsError::Unreadable]),
     }
 }
@@ -147,17 +145,6 @@ mod tests {
             ..Settings::default()
         };
         assert_eq!(read_settings(&workspace), (expected, Vec::new()));
-    }
-
-    #[test]
-    fn a_byte_order_mark_and_crlf_make_no_difference() {
-        let text = "\u{feff}auto_open = true\r\nadvance = false\r\npoll = true\r\n";
-        let expected = Settings {
-            auto_open: AutoOpen::Always,
-            advance: false,
-            poll: true,
-        };
-        assert_eq!(read(text.as_bytes()), (expected, Vec::new()));
     }
 
     #[test]

@@ -5,7 +5,6 @@
 
 use std::ops::Range;
 
-use backlings_base::encoding::{BOM, without_bom};
 use backlings_base::syntax::{Syntax, Token, file_type};
 
 use crate::problem_text;
@@ -142,6 +141,8 @@ pub fn encode_like(learner: &[u8], new: Vec<u8>) -> Vec<u8> {
     }
 }
 
+const BOM: &str = "\u{feff}";
+
 /// A text file normalized to LF line endings without a byte order mark, plus its original format.
 struct Text {
     lf: String,
@@ -153,7 +154,7 @@ impl Text {
     fn new(bytes: &[u8]) -> Option<Self> {
         let text = str::from_utf8(bytes).ok()?;
         Some(Self {
-            lf: without_bom(text).replace("\r\n", "\n"),
+            lf: text.trim_start_matches(BOM).replace("\r\n", "\n"),
             bom: text.starts_with(BOM),
             crlf: text.matches("\r\n").count() * 2 > text.matches('\n').count(),
         })

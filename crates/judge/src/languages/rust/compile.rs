@@ -34,7 +34,7 @@ pub(crate) fn build(
 
     let prebuilt = judge.prebuilt_binary(course, exercise);
     if prebuilt.is_some() || prebuilt::reads_answer_at_run_time(course, exercise) {
-        let errors = prebuilt::encoding_errors(exercise, &request.sources.files);
+        let errors = prebuilt::encoding_errors(course, exercise, &request.sources.files);
         if !errors.is_empty() {
             verdict.reject(errors);
             return Ok(None);

@@ -64,7 +64,7 @@ fn find_prints(request: &Request<'_>) -> Option<Prints> {
     let mut locations = Vec::new();
     for file in &request.sources.files {
         let code = source_lines::code(file, runner).unwrap_or_default();
-        for (index, (line, is_in_main)) in source_lines::marking_main(code, runner).enumerate() {
+        for (index, (line, is_in_main)) in source_lines::marking_main(&code, runner).enumerate() {
             if !is_in_main && silence(line.trim_start(), runner).is_some() {
                 locations.push(Location::new(&file.name, index + 1));
             }

@@ -7,7 +7,7 @@ mod python;
 mod tokens;
 mod yaml;
 
-use backlings_base::encoding::without_bom;
+use backlings_base::encoding::decode;
 use backlings_base::syntax::{Syntax, Token, file_type};
 
 use super::rust_source;
@@ -63,7 +63,7 @@ pub fn without_indirect_modules<'a>(name: &str, bytes: &'a [u8]) -> &'a [u8] {
 
 /// Decodes a file, with LF line endings and without a byte order mark or final newlines.
 fn text(bytes: &[u8]) -> Option<String> {
-    let text = without_bom(str::from_utf8(bytes).ok()?);
+    let text = decode(bytes).ok()?;
     Some(text.trim_end_matches(['\r', '\n']).replace("\r\n", "\n"))
 }
 

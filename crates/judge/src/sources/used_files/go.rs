@@ -1,6 +1,6 @@
 //! Decides which of the files next to a Go answer are part of it.
 
-use backlings_base::encoding::without_bom;
+use backlings_base::encoding::decode;
 use backlings_course::{File, Runner, go};
 
 /// Returns the added files that belong to the answer's package, and the README for an export.
@@ -15,16 +15,14 @@ pub(crate) fn used_files<E>(
     };
     let mut files = read(&|path| !is_code(path) && path != "README.md")?;
 
-    let package = own.first().and_then(text).and_then(go::package);
-    // A file with a problem statement is a backup, or the answer to another exercise.
-    let belongs = |code: &str| go::package(code) == package && !code.starts_with("// # ");
-    // A file that isn't UTF-8 stays, so that the verdict can say so.
-    files.retain(|it| !is_code(&it.name) || text(it).is_none_or(belongs));
+    let own_code = own.first().and_then(|file| decode(&file.bytes).ok());
+    let package = own_code.as_deref().and_then(go::package);
+    let belongs = |file: &File| match decode(&file.bytes) {
+        // A file with a problem statement is a backup, or the answer to another exercise.
+        Ok(code) => go::package(&code) == package && !code.starts_with("// # "),
+        // The file stays, so that the verdict can say what is wrong with it.
+        Err(_) => true,
+    };
+    files.retain(|file| !is_code(&file.name) || belongs(file));
     Ok(files)
-}
-
-/// Returns a UTF-8 file's text, without its byte order mark.
-fn text(file: &File) -> Option<&str> {
-    let text = str::from_utf8(&file.bytes).ok()?;
-    (!text.contains('\0')).then(|| without_bom(text))
 }

@@ -219,13 +219,13 @@ mod tests {
 
     #[test]
     fn removed_blocks_leave_the_rest_of_the_file_in_place() {
-        let text = "\u{feff}terraform {\n  cloud { a = \"é\" } # b\n}\nprovider aws {\n}\n\
+        let text = "terraform {\n  cloud { a = \"é\" } # b\n}\nprovider aws {\n}\n\
                     module c { source = \"./d/\" }\n";
         let file = OfflineFile::new("main.tf", text, &["d"]).unwrap().unwrap();
 
         let lines: Vec<&str> = file.for_planning.lines().map(str::trim).collect();
         let module = "module c { source = \"./d/\" }";
-        assert_eq!(lines, ["\u{feff}terraform {", "# b", "}", "", "", module]);
+        assert_eq!(lines, ["terraform {", "# b", "}", "", "", module]);
         assert!(file.for_validation.contains("provider aws {\n}\n"));
     }
 }

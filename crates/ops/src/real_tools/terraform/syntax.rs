@@ -3,7 +3,6 @@
 
 use std::collections::HashSet;
 
-use backlings_base::encoding::BOM;
 use hcl_edit::structure::Body;
 
 /// Returns the file's blocks and attributes, whose spans are offsets in `text`.
@@ -14,13 +13,7 @@ pub(super) fn parse(text: &str) -> Result<Body, String> {
     }
     check_heredocs(text)?;
 
-    let mut text = text.to_string();
-    if text.starts_with(BOM) {
-        let length = BOM.len();
-        text.replace_range(..length, &" ".repeat(length));
-    }
-
-    hcl_edit::parser::parse_body(&text)
+    hcl_edit::parser::parse_body(text)
         .map_err(|error| format!("line {}: {}", error.location().line(), error.message()))
 }
 

@@ -5,7 +5,6 @@ use std::io;
 use std::path::Path;
 
 use anyhow::Context as _;
-use backlings_base::encoding::without_bom;
 use backlings_base::text::count;
 
 use super::problem::{CLARIFYING_TITLE, markdown_list, read_answer_file};
@@ -115,7 +114,7 @@ fn without_instructions(problem: &DesignProblem, sheet: &str) -> String {
     let is_instruction =
         |line: &str| line.starts_with('#') && template.lines().any(|it| it == line);
 
-    let lines: Vec<&str> = without_bom(sheet)
+    let lines: Vec<&str> = sheet
         .lines()
         .filter(|line| !is_instruction(line) && !line.trim().is_empty())
         .collect();

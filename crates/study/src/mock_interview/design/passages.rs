@@ -4,8 +4,6 @@
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-use backlings_base::encoding::without_bom;
-
 /// The number of passages to show for a rubric point.
 const MAX_PASSAGES: usize = 2;
 /// Words are compared by this many letters, so that "caches" matches "caching".
@@ -31,7 +29,7 @@ impl Answer {
         let given: HashSet<&str> = template.lines().map(str::trim).collect();
         let mut lines = Vec::new();
         let mut is_below_heading = false;
-        for line in without_bom(file).lines() {
+        for line in file.lines() {
             let is_own = is_below_heading || !given.contains(line.trim());
             lines.push(if is_own { line.trim_end() } else { "" });
             is_below_heading |= line.trim() == ANSWER_HEADING;

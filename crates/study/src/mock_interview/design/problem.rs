@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
+use backlings_base::encoding::decode;
 use backlings_base::text;
 use backlings_course::{Course, Design, Scope, Step, unknown};
 
@@ -177,7 +178,5 @@ pub fn read_answer_file(path: &Path) -> io::Result<String> {
         let error = format!("it is larger than {MAX_FILE_KB} KB; move your notes elsewhere");
         return Err(io::Error::other(error));
     }
-    let text = String::from_utf8(bytes).ok();
-    text.filter(|text| !text.contains('\0'))
-        .ok_or_else(|| io::Error::other("it is not valid UTF-8; save it as UTF-8"))
+    Ok(decode(&bytes).map_err(io::Error::other)?.into_owned())
 }

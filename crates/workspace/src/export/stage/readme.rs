@@ -11,7 +11,6 @@
 //! | `file:PATH`, `code:IDENTIFIER` | the project has that file, or uses that identifier |
 //! | `dependency:NAME` | a manifest, such as `requirements.txt`, has that lowercase name |
 
-use backlings_base::encoding::decode_lossy;
 use backlings_base::text::has_word;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::project::export::{README, README_TEMPLATE};
@@ -93,7 +92,7 @@ impl Facts<'_> {
         let words: Vec<String> = self
             .command(name)?
             .iter()
-            .map(|word| quote(&word.replace(&root, "./")))
+            .map(|word| shell_words::quote(&word.replace(&root, "./")).into_owned())
             .collect();
         Some(words.join(" "))
     }
@@ -164,15 +163,5 @@ fn depends_on(tree: &ProjectTree, package: &str) -> bool {
         let mut words = code.split(|it: char| !it.is_alphanumeric() && !"-_".contains(it));
         !line.ends_with("// indirect") && words.any(|word| word.eq_ignore_ascii_case(package))
     };
-    manifests.any(|it| decode_lossy(&it.bytes).lines().any(names_package))
-}
-
-/// Quotes an argument for a POSIX shell.
-fn quote(word: &str) -> String {
-    let is_plain = |it: char| it.is_ascii_alphanumeric() || "+,-./:=@_".contains(it);
-    if !word.is_empty() && word.chars().all(is_plain) {
-        word.into()
-    } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
-    }
+    manifests.any(|it| it.text().lines().any(names_package))
 }
