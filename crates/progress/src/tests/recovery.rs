@@ -30,7 +30,7 @@ fn aside(state_dir: &TestDir, of: &str) -> Vec<String> {
 fn corrupted_file_is_renamed_and_rebuilt() {
     for (bytes, why) in [
         (b"".as_slice(), "it is empty"),
-        (b"\xff\xfe\0\x01", "it is not valid UTF-8"),
+        (b"caf\xe9", "it is not valid UTF-8"),
         (b"hello", "it is truncated"),
         (
             b"# end of progress",

@@ -163,6 +163,6 @@ mod tests {
     #[test]
     fn a_file_that_is_not_toml_is_reported() {
         assert_eq!(read(b"\npoll = yes").1, [SettingsError::Syntax(2)]);
-        assert_eq!(read(b"\xff\xfep\0").1, [SettingsError::Unreadable]);
+        assert_eq!(read(b"# caf\xe9").1, [SettingsError::Unreadable]);
     }
 }
