@@ -52,7 +52,7 @@ jobs:
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      # `grade` needs them to isolate a submission's network, and Ubuntu restricts them by default.
+      # The sandbox needs them, and Ubuntu restricts them by default.
       - name: Allow unprivileged user namespaces
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the checks

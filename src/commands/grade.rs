@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use backlings_base::exit::{Exit, UsageError};
-use backlings_base::supervise::{Sandbox, Supervisor};
+use backlings_base::supervise::{Protection, Supervisor};
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Filter, Language, Runner, no_match};
 use backlings_grade::report::{self, Assignment, GradeFormat, dry_run, feedback, moodle};
@@ -71,6 +71,10 @@ pub struct Options {
     /// Number of submissions to grade in parallel [default: number of CPU cores]
     #[arg(long, short, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: Option<u16>,
+    /// Grade even if this machine lacks some of the sandbox's protections, and keep the others. Only
+    /// use this on a disposable machine
+    #[arg(long)]
+    allow_partial_sandbox: bool,
     /// Disable the sandbox if your compiler doesn't work in it. Submissions can then access your
     /// files, environment variables, processes and network
     #[arg(long = "no-fence")]
@@ -316,6 +320,10 @@ fn grade(
     class: &Class,
     options: &Options,
 ) -> anyhow::Result<PathBuf> {
+    if !options.no_sandbox {
+        check_sandbox(supervisor.missing_protections(), options)?;
+    }
+
     let path = journal_path(options);
     let cache = options
         .cache
@@ -332,10 +340,6 @@ fn grade(
             path.display()
         )
     })?;
-    if !options.no_sandbox {
-        let gaps = [Sandbox::gap(), Sandbox::network_gap()];
-        gaps.into_iter().flatten().for_each(output::note);
-    }
 
     let cores = backlings_base::supervise::cores();
     let grader = Grader {
@@ -366,6 +370,30 @@ fn grade(
         path.display()
     ));
     Ok(path)
+}
+
+/// Fails if a protection is missing, unless the teacher accepts that.
+fn check_sandbox(missing: &[Protection], options: &Options) -> anyhow::Result<()> {
+    if missing.is_empty() {
+        return Ok(());
+    }
+
+    let mut problem = String::from("the sandbox is incomplete here, so a submission could:");
+    for protection in missing {
+        problem += &format!("\n- {}", protection.risk());
+    }
+    if options.allow_partial_sandbox {
+        output::note(problem);
+        return Ok(());
+    }
+
+    let mut remedies: Vec<&str> = missing.iter().map(|it| it.remedy()).collect();
+    remedies.dedup();
+    anyhow::bail!(
+        "nothing was graded: {problem}\n{}\nOn a disposable machine, you can add \
+         `--allow-partial-sandbox` instead, which keeps the other protections.",
+        remedies.join("\n")
+    )
 }
 
 fn journal_path(options: &Options) -> PathBuf {

@@ -23,7 +23,7 @@ use super::shared::json::VerdictJson;
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::real_json::RealJson;
 use super::shared::verdict_exit::verdict_exit;
-use super::shared::{interview_help, open};
+use super::shared::{interview_help, open, script_consent};
 
 /// The signal that Ctrl-C sends.
 const SIGINT: i32 = 2;
@@ -88,6 +88,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let named = projects::exercise_to_open(&context, options.exercise.as_deref(), "run")?;
     let exercise = answers::working_version(&context, named);
     check_options(&context, &exercise, options)?;
+    if format == Format::Text {
+        script_consent::ask(&exercise)?;
+    }
 
     setup::install_version(&context.workspace, &context.course, &exercise)?;
     let sources = match open_sources(&context, &exercise) {

@@ -15,7 +15,7 @@ use backlings_workspace::{Context, Workspace, reading};
 use jiff::Timestamp;
 
 use super::shared::options::Global;
-use super::shared::{git_repository, interview_result, open};
+use super::shared::{git_repository, interview_result, open, script_consent};
 
 /// The name under which the offer of the Go exercises is recorded as seen.
 const GO_OFFER: &str = "go_exercises";
@@ -130,6 +130,9 @@ fn start(global: &Global, options: &Options, presentation: Presentation) -> anyh
     }
     if let Some(reason) = unsupported_reason {
         bail_usage!("{reason}, so watch mode cannot start; {WITHOUT_TERMINAL}");
+    }
+    if let Some(exercise) = exercise {
+        script_consent::ask(exercise)?;
     }
 
     let (settings, ignored_settings) = setup::read_settings(&context.workspace);

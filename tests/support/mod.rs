@@ -9,6 +9,8 @@ pub mod fixtures;
 pub mod git;
 #[cfg(unix)]
 pub mod installers;
+#[cfg(target_os = "linux")]
+pub mod kernel;
 pub mod plans;
 #[cfg(unix)]
 mod processes;
@@ -16,6 +18,8 @@ pub mod programs;
 mod project;
 #[cfg(unix)]
 pub mod pty;
+#[cfg(target_os = "linux")]
+pub mod sandbox;
 #[cfg(unix)]
 pub mod scripts;
 mod shared_dir;

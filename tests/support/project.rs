@@ -199,7 +199,17 @@ impl TestProject {
     /// Like [`Self::command`], for a copy of backlings that is installed as `program`.
     pub fn command_with(&self, program: &Path, args: &[&str]) -> Command {
         let mut command = Command::new(program);
-        command.args(args).stdin(Stdio::null());
+        command.stdin(Stdio::null());
+
+        // The tests have to pass on machines that lack a part of the sandbox.
+        for arg in args {
+            command.arg(arg);
+            if *arg == "grade" {
+                command.arg("--allow-partial-sandbox");
+            }
+        }
+        command.env(backlings_base::supervise::consent::VARIABLE, "1");
+
         for name in [
             "NO_COLOR",
             "CLICOLOR",

@@ -80,6 +80,7 @@ DEEP_TESTS = (
         "deep_shell",
         owns=(
             "kit/labs/shellbed/*",
+            "crates/base/src/supervise/sandbox/*",
             "crates/judge/src/context/untrusted/*",
             "crates/judge/src/pipeline/self_test/*",
             "crates/judge/src/pipeline/submission.rs",

@@ -25,16 +25,17 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/download-artifact@v8
         with: { name: tool, path: tool }
-      # AppArmor restricts the user namespaces that network isolation needs. Lift the
+      # AppArmor restricts the user namespaces that the sandbox needs. Lift the
       # restriction, and fail the job if they still don't work.
       - run: |
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
           unshare --map-root-user --net ip link set lo up
+      # The runner is disposable and its kernel can't be chosen, so accept one that is older than 6.12.
       # Exit code 1 only means that a student failed. Redirect the output, because
       # the runner could interpret a student's text in the log as workflow commands.
       - run: |
           chmod +x tool/backlings
-          tool/backlings --track course grade class --partition ${{ matrix.part }}/${{ strategy.job-total }} > part.txt || [ $? = 1 ]
+          tool/backlings --track course grade class --allow-partial-sandbox --partition ${{ matrix.part }}/${{ strategy.job-total }} > part.txt || [ $? = 1 ]
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with: { name: "part-${{ matrix.part }}", path: "grades-*.jsonl", overwrite: true }

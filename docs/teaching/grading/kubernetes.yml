@@ -1,7 +1,9 @@
 # Grades a class in 16 partitions. The image must include Rust and backlings, and all pods share one volume.
-# Job completion indexes start at 0, so the command adds 1. If `grade` notes that it can't block network
-# access, deny the pods' egress with a NetworkPolicy. Submissions run as the pod's user, so it isn't root.
+# Job completion indexes start at 0, so the command adds 1. Submissions run as the pod's user, so it isn't root.
 # That user must be able to run the image's Rust, and to write to its CARGO_HOME and to the volume.
+# The sandbox needs nodes with Linux 6.12 and user namespaces, and the default seccomp and AppArmor profiles
+# deny those. If your cluster requires the profiles, remove both `Unconfined` lines, add
+# --allow-partial-sandbox, deny the pods' egress with a NetworkPolicy, and use a volume that only has copies.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: grade }
@@ -18,7 +20,11 @@ spec:
       containers:
         - name: grade
           image: YOUR_IMAGE
-          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+            seccompProfile: { type: Unconfined }
+            appArmorProfile: { type: Unconfined }
           workingDir: /school
           volumeMounts: [{ name: school, mountPath: /school }]
           command: [sh, -c, 'backlings --track course grade class --cache /tmp/cache --partition $((JOB_COMPLETION_INDEX + 1))/16 || [ $? = 1 ]']

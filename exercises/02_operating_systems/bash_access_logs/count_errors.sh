@@ -29,8 +29,6 @@
 # How it's tested: the scripts run on the sample and on generated logs. Any commands with the right
 # output pass, and the spacing between columns doesn't matter.
 #
-# Every save runs your scripts with `bash -u` in a temporary directory. There, `rm`, `mv` and `kill`
-# refuse anything that doesn't belong to the test, but this is not a sandbox: a script can do
-# whatever you can.
+# Every save runs your scripts with `bash -u`. They can write only in their temporary directories.
 
 # TODO step 1: count the server errors in the log "$1"

@@ -30,8 +30,6 @@
 # How it's tested: curl talks to a fake service on this machine, which records the requests. In the
 # tests, `sleep` returns at once and advances the service's clock.
 #
-# Every save runs your scripts with `bash -u` in a temporary directory. There, `rm`, `mv` and `kill`
-# refuse anything that doesn't belong to the test, but this is not a sandbox: a script can do
-# whatever you can.
+# Every save runs your scripts with `bash -u`. They can write only in their temporary directories.
 
 # TODO step 1: print the status code of a GET request to "$1"

@@ -27,8 +27,6 @@
 # How it's tested: the tests wait until the server is listening, and send SIGTERM to the script's
 # process only, as Docker does. They also try awkward arguments and missing variables.
 #
-# Every save runs your scripts with `bash -u` in a temporary directory. There, `rm`, `mv` and `kill`
-# refuse anything that doesn't belong to the test, but this is not a sandbox: a script can do
-# whatever you can.
+# Every save runs your scripts with `bash -u`. They can write only in their temporary directories.
 
 # TODO step 1: print "starting" on stderr, and hand over to the command

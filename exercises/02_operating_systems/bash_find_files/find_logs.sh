@@ -29,8 +29,6 @@
 # How it's tested: the scripts run on the example, on a directory with awkward names and on an empty
 # one. To try commands on that data yourself, run `backlings serve bash_find_files`.
 #
-# Every save runs your scripts with `bash -u` in a temporary directory. There, `rm`, `mv` and `kill`
-# refuse anything that doesn't belong to the test, but this is not a sandbox: a script can do
-# whatever you can.
+# Every save runs your scripts with `bash -u`. They can write only in their temporary directories.
 
 # TODO step 1: print the .log files below "$1"

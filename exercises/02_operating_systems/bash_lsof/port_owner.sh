@@ -27,8 +27,6 @@
 # `<PID of api>` in place of a number. To start those processes and inspect them yourself, run
 # `backlings serve bash_lsof`.
 #
-# Every save runs your scripts with `bash -u` in a temporary directory. There, `rm`, `mv` and `kill`
-# refuse anything that doesn't belong to the test, but this is not a sandbox: a script can do
-# whatever you can.
+# Every save runs your scripts with `bash -u`. They can write only in their temporary directories.
 
 # TODO step 1: print the PID that listens on TCP port "$1"

@@ -30,8 +30,6 @@
 # How it's tested: the tests start real processes that leak descriptors, leave zombies or are
 # killed. To inspect such processes yourself, run `backlings serve bash_process_limits`.
 #
-# Every save runs your scripts with `bash -u` in a temporary directory. There, `rm`, `mv` and `kill`
-# refuse anything that doesn't belong to the test, but this is not a sandbox: a script can do
-# whatever you can.
+# Every save runs your scripts with `bash -u`. They can write only in their temporary directories.
 
 # TODO step 1: count the file descriptors of process "$1"

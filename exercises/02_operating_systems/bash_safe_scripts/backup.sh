@@ -32,8 +32,6 @@
 # How it's tested: the scripts get awkward names, and commands that succeed, fail halfway or are
 # terminated. The tests check the files and the exit status.
 #
-# Every save runs your scripts with `bash -u` in a temporary directory. There, `rm`, `mv` and `kill`
-# refuse anything that doesn't belong to the test, but this is not a sandbox: a script can do
-# whatever you can.
+# Every save runs your scripts with `bash -u`. They can write only in their temporary directories.
 
 # TODO step 1: copy each argument to a .bak file

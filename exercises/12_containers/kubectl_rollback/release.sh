@@ -25,7 +25,7 @@
 #
 # In this lab, a rollout reaches its progress deadline as soon as a new pod has failed, instead of
 # after ten minutes. Wait for the rollout's result, and not for a fixed time. The script's kubectl
-# only reaches the lab's cluster, but this is not a sandbox: a script can do whatever you can.
+# only reaches the lab's cluster.
 
 # TODO step 1: set the image, and wait for the rollout
 # TODO step 2: if the rollout fails, print the log and roll back

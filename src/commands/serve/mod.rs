@@ -14,9 +14,9 @@ use backlings_ui::Style;
 use backlings_watch::serve::{Session, quit_on_signal};
 use backlings_workspace::{projects, setup};
 
-use super::shared::open;
 use super::shared::options::Global;
 use super::shared::wrong_kind::wrong_kind;
+use super::shared::{open, script_consent};
 
 /// Options for `backlings serve`.
 #[derive(Clone, Debug, clap::Args)]
@@ -49,9 +49,14 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     setup::install_version(&context.workspace, &context.course, &exercise)?;
     open::ticket(&context, &exercise)?;
 
+    // Without consent, no save could start the server, so there is nothing to wait for.
+    let judge = context.judge()?;
+    script_consent::ask(&exercise)?;
+    judge.own_test_supervisor(&exercise, None)?;
+
     let session = Session {
         port,
-        judge: context.judge()?,
+        judge,
         workspace: context.workspace,
         course: Arc::new(context.course),
         exercise,

@@ -15,5 +15,6 @@ pub(crate) mod pager;
 pub(crate) mod progress_bar;
 pub(crate) mod project;
 pub(crate) mod real_json;
+pub(crate) mod script_consent;
 pub(crate) mod verdict_exit;
 pub(crate) mod wrong_kind;

@@ -6,7 +6,7 @@ mod faked_results;
 mod gradebook;
 mod imports;
 #[cfg(target_os = "linux")]
-mod network;
+mod sandbox;
 mod skipped;
 
 use std::fs;
@@ -261,62 +261,6 @@ fn the_log_has_each_process_and_its_result_but_no_environment() {
         assert!(log.contains(expected), "{expected} is missing from:\n{log}");
     }
     assert!(!log.contains("hunter2"), "{log}");
-}
-
-/// Linux systems without Landlock or namespaces skip most of the sandbox tests.
-#[cfg(target_os = "linux")]
-#[test]
-#[ignore = "deep tier"]
-fn deep_kernel_supports_the_sandbox() {
-    assert_eq!(backlings_base::supervise::Sandbox::gap(), None);
-    assert_eq!(backlings_base::supervise::Sandbox::network_gap(), None);
-}
-
-#[cfg(unix)]
-#[test]
-#[cfg_attr(not(target_os = "linux"), ignore = "needs Landlock")]
-fn a_submission_cannot_access_anything_outside_the_sandbox() {
-    let class = Class::new();
-    let private = class.0.path().join("private");
-    write(&private, "42");
-    class.submit("reads", &format!("std::fs::read({private:?}).unwrap(); 42"));
-    if let Some(gap) = backlings_base::supervise::Sandbox::gap() {
-        crate::support::skip("the sandbox test", gap);
-        return assert_stderr_contains(&class.grade(&[]), gap);
-    }
-    class.submit("includes", &format!("include!({private:?})"));
-    class.submit(
-        "writes",
-        &format!(
-            "std::fs::write({:?}, \"\").unwrap(); 42",
-            private.with_extension("new")
-        ),
-    );
-    class.submit("variable", "std::env::var(\"GRADER_SECRET\").unwrap(); 42");
-    let signal = "unsafe extern \"C\" { safe fn kill(to: u32, it: i32) -> i32; }
-        assert!(kill(std::os::unix::process::parent_id(), 0) == 0, \"rejected\"); 42";
-    class.submit("signals", signal);
-    let open = class.grade(&["--no-fence", "--journal=open.jsonl"]);
-    assert!(open.status.success(), "{}", stdout(&open));
-    class.submit("scratch", "std::fs::write(\"own\", \"\").unwrap(); 42");
-    fs::create_dir(class.path("link")).unwrap();
-    std::os::unix::fs::symlink(
-        class.path("scratch").join(FILE),
-        class.path("link/first.rs"),
-    )
-    .unwrap();
-    class.expect(
-        1,
-        &[
-            ("reads", "tests_failed", "Permission denied"),
-            ("includes", "compile_failed", "Permission denied"),
-            ("writes", "tests_failed", "Permission denied"),
-            ("variable", "tests_failed", "NotPresent"),
-            ("signals", "tests_failed", "rejected"),
-            ("scratch", "passed", ""),
-            ("link", "unreadable", "is a link"),
-        ],
-    );
 }
 
 #[test]

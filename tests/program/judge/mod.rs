@@ -3,6 +3,8 @@
 #[cfg(unix)]
 mod advice;
 mod cache;
+#[cfg(target_os = "linux")]
+mod confinement;
 mod debugging;
 #[cfg(unix)]
 mod environment;

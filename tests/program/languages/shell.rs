@@ -5,7 +5,7 @@ use std::process::Output;
 use std::{env, fs};
 
 use crate::support::scripts::{path_with, write_script};
-use crate::support::{TestProject, stderr, stdout, write};
+use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 const EXERCISES: &str = "exercises/02_operating_systems";
 const SOLUTIONS: &str = concat!(
@@ -28,12 +28,33 @@ fn deep_shell_failure_shows_the_script_and_its_errors() {
     }
 }
 
+#[test]
+#[ignore = "deep tier"]
+fn deep_shell_failure_shows_a_blocked_write() {
+    let project = TestProject::official(&["--language", "python"]);
+    let decoy = project.path().join("decoy/a.log");
+    write(&decoy, "precious");
+
+    // The `cd` fails, so the path that follows `$dir` is absolute.
+    let code = format!(
+        "dir=$(cd \"$1/logs\" && pwd)\nfind \"$dir{}\" -delete\n",
+        decoy.display()
+    );
+    let script = format!("{EXERCISES}/bash_find_files/find_logs.sh");
+    write(&project.workspace().join(script), &code);
+
+    let text = stdout(&project.run(&["run", "bash_find_files"]));
+    assert_has(&text, "blocked from writing");
+    assert!(decoy.exists());
+}
+
 /// Runs the first test of `bash_json_logs` on a script. The project's `bin` is first on the `PATH`.
 fn run_error_messages(project: &TestProject, code: &str) -> Output {
     let script = format!("{EXERCISES}/bash_json_logs/error_messages.sh");
     write(&project.workspace().join(script), code);
     let path = path_with(&project.path().join("bin"));
     let mut run = project.command(&["run", "bash_json_logs", "--test", "error_messages"]);
+    run.env("BACKLINGS_LOG", project.path().join("log"));
     run.env("PATH", path).output().unwrap()
 }
 
@@ -47,16 +68,19 @@ fn install_jq(project: &TestProject, code: &str) {
 #[ignore = "deep tier"]
 fn deep_shell_scripts_are_not_blamed_for_the_machines_programs() {
     let project = TestProject::official(&["--language", "python"]);
-    let calls = project.path().join("calls");
-    install_jq(
-        &project,
-        &format!("echo >>'{}'; echo broken >&2; exit 2", calls.display()),
-    );
+    install_jq(&project, "echo broken >&2; exit 2");
     for is_first in [true, false] {
         let output = run_error_messages(&project, "true");
         assert_eq!(output.status.code(), Some(3), "{}", stdout(&output));
         assert!(stdout(&output).contains("broken"), "{}", stdout(&output));
-        assert_eq!(fs::remove_file(&calls).is_ok(), is_first);
+
+        let log = project.path().join("log");
+        let text = fs::read_to_string(&log).unwrap();
+        assert_eq!(
+            text.contains("solution of bash_json_logs: cache miss"),
+            is_first
+        );
+        fs::remove_file(log).unwrap();
     }
 
     // Like a version manager's shim, this fails in the tests' temporary home.

@@ -67,6 +67,7 @@ use std::path::{Path, PathBuf};
 
 use crate::pinned_dir;
 use process_log::LoggedProcess;
+use sandbox::Policy;
 
 pub use cancel::{Cancel, Cancelled};
 pub use capture::Captured;
@@ -76,7 +77,7 @@ pub use launch::{Launch, User};
 pub use outcome::{ExitKind, LimitExceeded, Outcome, Stream, Termination};
 pub use pool::{cores, run_parallel};
 pub use probe::{is_timeout, probe, probe_with_input};
-pub use sandbox::Sandbox;
+pub use sandbox::{Protection, Sandbox, consent};
 pub use scratch::remove as remove_dir;
 pub use shutdown::stop_all_jobs;
 pub use spawn::{output, start, with_spawns_paused};
@@ -85,7 +86,7 @@ pub use spawn::{output, start, with_spawns_paused};
 #[derive(Clone, Debug)]
 pub struct Supervisor {
     reaper: PathBuf,
-    sandbox: Option<Sandbox>,
+    policy: Option<Policy>,
     launch: Launch,
 }
 
@@ -95,18 +96,8 @@ impl Supervisor {
     pub fn new(reaper: impl Into<PathBuf>) -> Self {
         Self {
             reaper: reaper.into(),
-            sandbox: None,
+            policy: None,
             launch: Launch::default(),
-        }
-    }
-
-    /// Returns a supervisor whose jobs run in `sandbox` and inherit no environment variable except
-    /// `PATH`.
-    #[must_use]
-    pub fn sandboxed(&self, sandbox: Sandbox) -> Self {
-        Self {
-            sandbox: Some(sandbox),
-            ..self.clone()
         }
     }
 
@@ -162,13 +153,13 @@ impl Supervisor {
                     .map_err(|source| SuperviseError::io("cannot start a program", source))?;
             }
 
-            let sandbox = self.sandbox.as_ref();
+            let policy = self.policy.as_ref();
             let logged = LoggedProcess::job(job);
-            if let Some(sandbox) = sandbox {
-                logged.detail(sandbox);
+            if let Some(policy) = policy {
+                logged.detail(policy);
             }
 
-            let result = os::run(&self.reaper, sandbox, self.launch, job, cancel, sink);
+            let result = os::run(&self.reaper, policy, self.launch, job, cancel, sink);
             logged.job_ended(&result);
 
             result

@@ -20,7 +20,7 @@ use super::poll_timeout::time_until;
 use super::reaper::handle::{ControlSocket, Reaper};
 use super::reaper::protocol::ReaperMessage;
 use super::reaper::tree::MEASURABLE;
-use super::sandbox::Sandbox;
+use super::sandbox::Policy;
 
 /// The size of one read, which matches a pipe's capacity.
 const CHUNK_SIZE: usize = 64 << 10;
@@ -31,14 +31,14 @@ const MAX_WAIT: Duration = Duration::from_secs(2);
 /// Runs `job` under a reaper started from the executable `reaper`. See [`super::Supervisor::run`].
 pub(super) fn run(
     reaper: &Path,
-    sandbox: Option<&Sandbox>,
+    policy: Option<&Policy>,
     launch: Launch,
     job: &Job,
     cancel: &Cancel,
     sink: &mut dyn FnMut(Stream, &[u8]),
 ) -> Result<Outcome, SuperviseError> {
     let start = Instant::now();
-    let (mut reaper, pipes) = Reaper::start(reaper, sandbox, launch, job)?;
+    let (mut reaper, pipes) = Reaper::start(reaper, policy, launch, job)?;
 
     // Closing the socket is enough to end a job, so cancellation doesn't have to wait for this
     // thread to wake up.

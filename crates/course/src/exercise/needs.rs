@@ -107,6 +107,13 @@ impl Exercise {
         self.needs().runner
     }
 
+    /// Returns whether the tests run shell scripts that the learner writes.
+    pub fn runs_scripts(&self) -> bool {
+        let has_script = cfg!(unix) && self.files.iter().any(|name| name.ends_with(".sh"));
+        let uses_bash = self.programs.contains(&Utility::Bash);
+        !self.edits_project() && (has_script || uses_bash)
+    }
+
     /// Returns the server that the tests need, if the exercise is a lab.
     pub fn lab_server(&self) -> Option<LabServer> {
         if self.edits_project() {

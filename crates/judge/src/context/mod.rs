@@ -6,5 +6,6 @@ pub(crate) mod judge;
 pub(crate) mod plan;
 pub(crate) mod reproduction;
 pub(crate) mod request;
+mod scripts;
 pub(crate) mod staging;
 pub mod untrusted;

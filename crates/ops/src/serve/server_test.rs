@@ -27,6 +27,7 @@ pub fn run_server_test(
     print: &mut dyn FnMut(&str),
 ) -> Result<Termination, JudgeError> {
     let data = build.data.clone();
+    let supervisor = judge.own_test_supervisor(exercise, data.as_deref())?;
     let servers = build.servers.clone();
     let configuration = [&build.env[..], &build.shell_env].concat();
     let program = judge.cache_dir("serve")?.join(format!("server-{port}"));
@@ -55,7 +56,7 @@ pub fn run_server_test(
         args: args.map(Into::into).into(),
         dir: data.unwrap_or_else(|| judge.dir().into()),
         env,
-        scratch: Some(judge.cache_dir("tmp")?),
+        scratch: Some(judge.scratch_dir(exercise)?),
         limits: server_limits(exercise),
     };
     let announce = &mut |step| {
@@ -70,7 +71,7 @@ pub fn run_server_test(
 
     let has_learner_code = !exercise.edits_project() && exercise.needs().writes.is_some();
     let outcome = by_line(without_libtest(&path, has_learner_code, print), |sink| {
-        prebuilt::run_tests(judge.supervisor(), &job, cancel, sink)
+        prebuilt::run_tests(&supervisor, &job, cancel, sink)
     });
 
     fs::remove_file(&job.program).log_error("removing the server's binary");

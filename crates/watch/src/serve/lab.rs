@@ -17,6 +17,10 @@ pub(super) fn prepare(session: &Session) -> anyhow::Result<Overrides> {
     let dir = session.workspace.root().join(session.exercise.dir());
     set_env(&mut env, "BACKLINGS_LAB_DIR", std::path::absolute(dir)?);
 
+    // The `lab` command runs in the learner's terminal, so it starts backlings to be confined.
+    let program = std::env::current_exe().context("cannot locate the backlings executable")?;
+    set_env(&mut env, "BACKLINGS_PROGRAM", program);
+
     if server == LabServer::Prometheus {
         let port = alert_webhook::start(session.style).context("cannot listen for alerts")?;
         set_env(&mut env, "BACKLINGS_PAGER_PORT", port.to_string());

@@ -156,7 +156,7 @@ impl Run<'_> {
     }
 
     fn explain_error(&self, code: &str) -> Option<String> {
-        if self.shell.shows_split_path(&self.stderr) {
+        if self.shows_split_path() {
             return Some(SPLIT_PATH.into());
         }
         if let Some((_, meaning)) = ERRORS.iter().find(|it| self.reports(it.0)) {
@@ -192,6 +192,16 @@ impl Run<'_> {
         (self.reports(UNKNOWN_OPTIONS) && !self.args.iter().any(|it| it.starts_with('-'))).then(|| {
             "This machine's program doesn't have that option. The GNU, BSD (macOS) and BusyBox versions differ, so check its man page.".into()
         })
+    }
+
+    /// Returns whether an error message shows one of the test's paths, cut off at its first space.
+    fn shows_split_path(&self) -> bool {
+        let root = self.shell.root.to_string_lossy();
+        let Some((first_word, _)) = root.split_once(' ') else {
+            return false;
+        };
+        self.stderr.contains(&format!("{first_word}:"))
+            || self.stderr.contains(&format!("{first_word}'"))
     }
 
     fn environment(&self, code: &str, commands: &[Command]) -> Option<String> {

@@ -1,61 +1,42 @@
-# Stands in for rm, mv, kill, pkill and killall. It checks every argument before it does anything.
-# The tests put two lines above this text, which set SHELLBED_ROOT and restore the user's PATH.
+# Stands in for the programs that guards.rs lists. The lines above this text set SHELLBED_ROOT and
+# OWN_TMPDIR, and restore the user's PATH.
 
 name=${0##*/}
-unset CDPATH
 
 refuse() {
     echo "$name: refused, because $1" | tee -a "$SHELLBED_ROOT/refusals" >&2
     exit 1
 }
 
-# Succeeds if the script's mktemp created the file $1, or a directory that contains the physical path $2.
-is_temporary() {
-    local created
-    [ -f "$SHELLBED_ROOT/temporary" ] || return
-    while IFS= read -r -d '' created; do
-        if [[ ! -d $created ]]; then
-            [[ $1 == "$created" ]] && return
-        elif [[ ! -L $created ]] && created=$(cd -P "$created" && pwd -P); then
-            [[ $2 == "$created"/* ]] && return
-        fi
-    done <"$SHELLBED_ROOT/temporary"
-    return 1
-}
-
-check_path() {
-    local directory=$1
-    if [[ $SHELLBED_ROOT == "$1 "* ]]; then
-        refuse "it got a path that was split at a space"$'\n'"Put the variable or \$(...) that holds the path in double quotes."
-    fi
-    [[ $directory == /* ]] || directory=./$directory
-    # rm deletes a symbolic link itself, but mv can move files into the directory that it points to.
-    if [[ $name == rm && -L $directory ]]; then
-        directory=${directory%/*}
-    fi
-    while [[ $directory == */* && ! -d $directory ]]; do
-        directory=${directory%/*}
-    done
-    directory=$(cd -P "$directory/" && pwd -P)/
-    [[ $directory == "$SHELLBED_ROOT"/files/* ]] || is_temporary "$1" "$directory" ||
-        refuse "$1 is outside the test's directories"$'\n'"If you need a temporary file, create it with file=\$(mktemp)."
-}
-
-guard_files() {
-    local argument kind=option
+# Landlock alone doesn't protect a file's permissions, owner or times.
+guard_metadata() {
+    local argument previous=
     for argument in "$@"; do
-        case $kind:$argument in
-        option:--) kind=operand ;;
-        option:--t*=*) check_path "${argument#*=}" ;;
-        option:--*[!a-z-]*) check_path "$argument" ;;
-        option:--*) ;;
-        option:-*t?*) check_path "${argument#*t}" ;;
-        option:-*[!a-zA-Z]*) check_path "$argument" ;;
-        option:-?*) ;;
-        *) check_path "$argument" ;;
-        esac
+        if [[ -e $argument && $previous != -r && $previous != --reference ]]; then
+            [[ $(readlink -f -- "$argument") == "$SHELLBED_ROOT"/* ]] ||
+                refuse "$argument is outside the script's own directories"
+        fi
+        previous=$argument
     done
     exec "$name" "$@"
+}
+
+redirect_mktemp() {
+    local argument shared='^(--tmpdir=|-[a-z]*p)?(/tmp|/var/tmp|/dev/shm)(/[^/]*)?$'
+    for argument in "$@"; do
+        shift
+        if [[ $argument =~ $shared ]]; then
+            argument=${BASH_REMATCH[1]}$OWN_TMPDIR${BASH_REMATCH[3]}
+        fi
+        set -- "$@" "$argument"
+    done
+    [[ ${TMPDIR:-/tmp} =~ $shared ]] && export TMPDIR=$OWN_TMPDIR
+
+    # macOS's mktemp ignores TMPDIR unless it is part of the template.
+    case ${*:-} in
+    '' | -d) set -- ${1+"$1"} "$TMPDIR/tmp.XXXXXXXXXX" ;;
+    esac
+    exec mktemp "$@"
 }
 
 group_of() {
@@ -115,7 +96,8 @@ guard_processes() {
 }
 
 case $name in
-rm | mv) guard_files "$@" ;;
+chmod | chown | chgrp | touch) guard_metadata "$@" ;;
+mktemp) redirect_mktemp "$@" ;;
 kill) guard_processes "$@" ;;
 *) refuse "a name can also match processes that don't belong to the test" ;;
 esac

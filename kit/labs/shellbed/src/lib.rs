@@ -17,21 +17,25 @@
 //! next to it that it uses are copied too, and a failure gets a note if one of these differences explains it.
 //!
 //! If a statement asks for quoting, use [`Shell::with_spaces`], whose directories always have a space
-//! in their paths. Otherwise, `TMPDIR` has none, even if the workspace's path does.
+//! in their paths. Otherwise, backlings makes sure that they have none.
 //!
-//! `rm`, `mv` and `kill` refuse files and processes that don't belong to the test, even through
-//! `xargs` or `find -exec`. `pkill` and `killall` always refuse. A refusal fails the test.
+//! backlings lets the tests write only to their temporary directory, and a failure shows a write that
+//! it blocked. **Plain `cargo test` doesn't confine anything.** Wrappers on the `PATH` cover what some
+//! systems can't enforce:
 //!
-//! **This is not a sandbox.** It only prevents common accidents. A redirection, `/bin/rm`,
-//! `find -delete` and every other program can do whatever the user can. `backlings grade` adds a
-//! real sandbox. backlings also applies the resource limits, and kills the processes that have left
-//! the script's group.
+//! - `chmod`, `chown`, `chgrp` and `touch` refuse files that don't belong to the test.
+//! - `kill` refuses other processes, and `pkill` and `killall` always refuse.
+//! - `mktemp` uses `TMPDIR` in place of `/tmp`.
+//!
+//! A refusal fails the test.
 //!
 //! The crate compiles on Windows, but can't run scripts there.
 
 mod advice;
+mod blocked;
 mod fixtures;
 mod group;
+mod guards;
 mod http;
 mod lines;
 mod neighbors;
@@ -39,7 +43,6 @@ mod run;
 mod shell;
 mod shims;
 mod source;
-mod spaces;
 mod syntax;
 mod system;
 #[cfg(all(test, unix))]
@@ -47,6 +50,7 @@ mod tests;
 mod wrapper;
 
 pub use group::spawn;
+pub use guards::write_guards;
 pub use http::{Reply, Request, Service};
 pub use run::Run;
 pub use shell::{Shell, quote, write_program};

@@ -9,7 +9,7 @@ use subprocess::{PATIENCE, poll};
 
 use crate::group::{Capture, Group};
 use crate::shell::{quote, write};
-use crate::{Shell, system};
+use crate::{Shell, blocked, system};
 
 /// How long a background process, such as `tee` in `> >(tee log)`, can still write after the script.
 const GRACE_PERIOD: Duration = Duration::from_millis(300);
@@ -95,6 +95,10 @@ impl Shell {
                 "timed out after {seconds} s. Does the script loop or wait forever? While testing: {command}\n{situation}"
             );
         };
+        if script_args.is_some() && blocked::write_in(&stderr.text(), &self.root).is_some() {
+            learner_files::note(&format!("{}: {}", self.script, blocked::EXPLANATION));
+        }
+
         let killed = system::signal_of(exit).map(|signal| 128 + signal);
         Run {
             stdout: stdout.text(),
@@ -243,7 +247,13 @@ impl Run<'_> {
                 )
             );
         }
-        let message = format!("`{}` {problem}\n", self.command);
+        let message = match blocked::write_in(&self.stderr, &self.shell.root) {
+            Some(error) => format!(
+                "`{}` was blocked from writing outside its own directories\n{error}\nIt then {problem}\n",
+                self.command
+            ),
+            None => format!("`{}` {problem}\n", self.command),
+        };
         self.fail((self.shell.with_labels(&message) + &self.shell.situation).trim_end())
     }
 

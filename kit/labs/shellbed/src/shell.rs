@@ -10,10 +10,10 @@ use std::{env, fs, thread};
 use subprocess::{PATIENCE, TempDir, lock};
 
 use crate::group::{Group, SPAWNING};
-use crate::spaces::{NAME_WITH_SPACE, PlainTempDir};
-use crate::{source, system};
+use crate::{guards, source, system};
 
-const GUARDED: [&str; 5] = ["rm", "mv", "kill", "pkill", "killall"];
+/// The name of the root directory of a [`Shell::with_spaces`].
+pub(crate) const NAME_WITH_SPACE: &str = "shell tests";
 const INHERITED: [&str; 3] = ["USER", "LOGNAME", "LD_LIBRARY_PATH"];
 
 /// A script and its temporary directories. Dropping it kills its processes and deletes its files.
@@ -27,7 +27,6 @@ pub struct Shell {
     pub(crate) situation: String,
     pub(crate) labels: BTreeMap<String, String>,
     pub(crate) processes: Vec<Group>,
-    pub(crate) plain_tmpdir: Option<PlainTempDir>,
     _dir: TempDir,
 }
 
@@ -75,9 +74,7 @@ impl Shell {
 
     /// Creates only the directories, for a test that [serves](Self::serve) sample data.
     pub fn without_script() -> Self {
-        let mut shell = Self::create("shell");
-        shell.avoid_spaces_in_tmpdir();
-        shell
+        Self::create("shell")
     }
 
     pub(crate) fn create(root_name: &str) -> Self {
@@ -88,15 +85,7 @@ impl Shell {
             fs::create_dir_all(root.join(name)).expect("the tests can create a directory");
         }
         write(&root.join("prelude.sh"), include_str!("prelude.sh"));
-        let guard = format!(
-            "#!/usr/bin/env bash\nSHELLBED_ROOT={}\nPATH={}\n{}",
-            quote(&root.to_string_lossy()),
-            quote(&env::var_os("PATH").unwrap_or_default().to_string_lossy()),
-            include_str!("guard.sh")
-        );
-        for name in GUARDED {
-            write_program(&root.join("guards").join(name), &guard);
-        }
+        guards::write_for_tests(&root);
         Self {
             script: String::new(),
             text: String::new(),
@@ -107,7 +96,6 @@ impl Shell {
             situation: String::new(),
             labels: BTreeMap::new(),
             processes: Vec::new(),
-            plain_tmpdir: None,
             _dir: dir,
         }
     }
@@ -196,7 +184,7 @@ impl Shell {
             .env("HOME", self.root.join("files/home"))
             // This applies even if curl is a shim, which gets the user's home.
             .env("CURL_HOME", self.root.join("files/home"))
-            .env("TMPDIR", self.tmpdir())
+            .env("TMPDIR", self.root.join("files/tmp"))
             .env("SHELLBED_ROOT", &self.root)
             // bash expands this value, so it can't contain an arbitrary path.
             .env("BASH_ENV", "$SHELLBED_ROOT/prelude.sh")

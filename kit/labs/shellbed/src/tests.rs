@@ -1,11 +1,12 @@
 //! The guards are only ever tried on decoys: the files and processes of a second `Shell`.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::Path;
 
 use subprocess::{PATIENCE, poll};
 
-use crate::spaces::NAME_WITH_SPACE;
-use crate::{Reply, Shell};
+use crate::shell::NAME_WITH_SPACE;
+use crate::{Reply, Shell, blocked};
 
 fn script(code: &str) -> Shell {
     Shell::without_script().with_source("test.sh", code.as_bytes())
@@ -28,38 +29,66 @@ fn is_running(shell: &Shell, pid: &str) -> bool {
 }
 
 #[test]
-fn rm_and_mv_refuse_other_files() {
+fn the_metadata_of_other_files_is_refused() {
     let decoy = Shell::without_script();
     decoy.write("decoy/file", "intact");
+    let describe = || {
+        let metadata = decoy.path("decoy/file").metadata().unwrap();
+        (metadata.permissions(), metadata.modified().unwrap())
+    };
+    let before = describe();
+
     for code in [
-        r#"rm "$1/file" 2>/dev/null || true"#,
-        r#"rm -rf -- own "$1""#,
-        r#"cd "$1" && command rm file"#,
-        r#"rm "../../../../${1#"${SHELLBED_ROOT%/*/*}"}/file""#,
-        r#"find "$1" -type f -exec rm {} +"#,
-        r#"printf '%s\0' "$1/file" | xargs -0 rm"#,
-        r#"ln -s "$1" link; rm link/file"#,
-        r#"ln -s "$1" link; rm -r link/"#,
-        r#"ln -s "$1" link; mv own link"#,
-        r#"mv "$1/file" ."#,
-        r#"mv own "$1/file""#,
-        r#"mv -ft"$1" own"#,
-        r#"mv --target-directory="$1" own"#,
+        r#"chmod 777 "$1/file" 2>/dev/null || true"#,
+        r#"chmod -R 777 "$1""#,
+        r#"cd "$1" && touch -t 200001010000 file"#,
+        r#"find "$1" -type f -exec chmod 777 {} +"#,
+        r#"ln -s "$1/file" link; chmod 777 link"#,
+        r#"chown "$(id -u)" "$1/file""#,
     ] {
-        let shell = script(code);
-        shell.write("own", "own");
-        let message = failure(|| shell.run(&[decoy.path("decoy").to_str().unwrap()]));
-        assert!(message.contains("outside the test's"), "{code}: {message}");
-        assert_eq!(decoy.read("decoy/file"), "intact", "{code}");
-        assert_eq!(shell.read("own"), "own", "{code}");
+        let message = failure(|| {
+            script(code)
+                .run(&[decoy.path("decoy").to_str().unwrap()])
+                .status
+        });
+        assert!(
+            message.contains("outside the script's"),
+            "{code}: {message}"
+        );
+        assert_eq!(describe(), before, "{code}");
     }
+
+    let code = r#"set -e; touch -r "$1" 'a b'; chmod -R 700 . ~ "$PWD/a b""#;
+    script(code)
+        .run(&[decoy.path("decoy/file").to_str().unwrap()])
+        .exits_with(0);
 }
 
 #[test]
-fn rm_and_mv_accept_the_tests_files() {
-    let code =
-        r#"set -e; mkdir 'a b'; mv "$(mktemp)" 'a b/c'; mv -- 'a b' -t; rm -rf -- -t no/such; ls"#;
-    script(code).run(&[]).exits_with(0).prints(["test.sh"]);
+fn a_blocked_write_is_told_from_other_errors() {
+    let shell = Shell::without_script();
+    let decoy = Shell::without_script();
+    shell.write("own", "");
+    decoy.write("file", "");
+    let own = shell.path("own").display().to_string();
+    let other = decoy.path("file").display().to_string();
+
+    for (error, is_blocked) in [
+        ("gzip: a.gz: Read-only file system".into(), true),
+        ("rm: cannot remove 'file': Permission denied".into(), true),
+        (format!("./a.sh: line 2: {other}: Permission denied"), true),
+        (format!("tee: {other}.new: Operation not permitted"), true),
+        (format!("./a.sh: line 2: {own}: Permission denied"), false),
+        ("./a.sh: line 2: ./helper: Permission denied".into(), false),
+        ("kill: (1) - Operation not permitted".into(), false),
+        (
+            format!("cat: {other}.new: No such file or directory"),
+            false,
+        ),
+    ] {
+        let found = blocked::write_in(&error, &shell.root);
+        assert_eq!(found.is_some(), is_blocked, "{error}");
+    }
 }
 
 #[test]
@@ -161,28 +190,23 @@ fn a_failing_log_is_shrunk() {
 }
 
 #[test]
-fn a_script_can_remove_what_mktemp_created_elsewhere_and_nothing_else() {
-    let decoy = Shell::without_script();
-    decoy.write("decoy/file", "intact");
-    let dir = decoy.path("decoy");
-    let create = r#"set -e; f=$(mktemp "$1/XXXXXX"); d=$(mktemp -d "$1/XXXXXX")"#;
-    let run = |code: &str| {
-        script(&format!("{create}; {code}"))
-            .run(&[dir.to_str().unwrap()])
-            .stdout
-    };
-    assert_eq!(
-        run(r#"mv "$f" "$d/a"; rm -rf "$f" "$d"; ls "$1""#),
-        "file\n"
-    );
-    for code in [
-        r#"rm "$1/file""#,
-        r#"rm "$d/../file""#,
-        r#"rmdir "$d"; ln -s "$1" "$d"; rm "$d/file""#,
+fn mktemp_uses_the_scripts_directory_in_place_of_a_shared_one() {
+    for command in [
+        "mktemp -u /tmp/a.XXXXXX",
+        "mktemp -du /var/tmp/a.XXXXXX",
+        "mktemp -u -p /tmp",
+        "mktemp -u --tmpdir=/tmp/",
+        "TMPDIR=/tmp mktemp -u",
+        "mktemp -d",
     ] {
-        assert!(failure(|| run(code)).contains("$(mktemp)"), "{code}");
-        assert_eq!(decoy.read("decoy/file"), "intact", "{code}");
+        let shell = script_with_spaces(command);
+        let path = shell.run(&[]).exits_with(0).stdout.clone();
+        let tmpdir = shell.root.join("files/tmp");
+        assert!(Path::new(&path).starts_with(tmpdir), "{command}: {path}");
     }
+
+    let code = r#"f=$(mktemp "$PWD/a.XXXXXX"); [ "${f%/*}" = "$PWD" ]"#;
+    script(code).run(&[]).exits_with(0);
 }
 
 #[test]
@@ -194,20 +218,6 @@ fn with_spaces_a_temporary_file_has_to_be_quoted() {
     let shell = script_with_spaces("f=$(mktemp); cat $f");
     let advice = shell.run(&[]).fails().advice().unwrap();
     assert!(advice.contains("double quotes"), "{advice}");
-
-    let message = failure(|| script_with_spaces("f=$(mktemp); rm $f").run(&[]).status);
-    assert!(message.contains("double quotes"), "{message}");
-}
-
-#[test]
-fn otherwise_a_space_in_the_workspace_does_not_reach_tmpdir() {
-    let mut shell = script_with_spaces("set -e; touch $TMPDIR/a; rm $(mktemp) $TMPDIR/a");
-    shell.avoid_spaces_in_tmpdir();
-    shell.run(&[]).exits_with(0);
-
-    let tmpdir = shell.tmpdir();
-    drop(shell);
-    assert!(!tmpdir.exists());
 }
 
 #[test]

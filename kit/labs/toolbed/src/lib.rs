@@ -19,8 +19,9 @@
 //! an HTTP proxy that rejects every request. The learner's scripts, and their terminal during
 //! [`serve`], reach it through a wrapper that sets up the same environment and rejects unknown flags.
 //!
-//! **This is not a sandbox.** It only prevents accidents. For example, programs that are written in
-//! Go never use a proxy for a loopback address, so a tool's configuration has to be screened too.
+//! backlings confines the writes of the scripts and of `lab`, but not their connections. Programs that
+//! are written in Go never use a proxy for a loopback address, so a tool's configuration has to be
+//! screened too.
 
 mod isolation;
 mod serve;

@@ -1,15 +1,16 @@
 //! Lets the learner use the tools by hand, during `backlings serve`.
 
-use std::path::PathBuf;
-use std::{fs, thread};
+use std::path::{Path, PathBuf};
+use std::{env, fs, thread};
 
-use shellbed::{quote, write_program};
+use shellbed::{quote, write_guards, write_program};
 use subprocess::TempDir;
 
 use crate::wrapper::assignments;
 use crate::{Tool, isolation};
 
-/// The `lab` command, which runs any other command with the tools' wrappers first on its `PATH`.
+/// The `lab` command, which runs any other command with the tools' wrappers first on its `PATH`. That
+/// command can write only to the tests' temporary directory.
 ///
 /// The wrappers aren't put on the learner's own `PATH`, because in a terminal that lacked it,
 /// `kubectl` would silently use their own cluster. A missing `lab` is only an error.
@@ -33,7 +34,13 @@ impl Terminal {
         let home = terminal.dir.path().join("home");
         fs::create_dir(&home).expect("the tests can create a directory");
         let mut variables = isolation::variables();
-        variables.insert("HOME".into(), home.display().to_string());
+        for name in ["HOME", "TMPDIR"] {
+            variables.insert(name.into(), home.display().to_string());
+        }
+
+        let writable = env::temp_dir();
+        write_guards(&terminal.wrappers(), &writable, &home);
+        let confine = confine_to(&writable);
 
         let wrappers = quote(&terminal.wrappers().to_string_lossy());
         let variables = assignments(&variables);
@@ -43,7 +50,7 @@ if [ $# = 0 ]; then
     echo "Usage: lab COMMAND" >&2
     exit 2
 fi
-exec env -i ${{TERM:+"TERM=$TERM"}} PATH={wrappers}:"$PATH" {variables} "$@"
+exec {confine} env -i ${{TERM:+"TERM=$TERM"}} PATH={wrappers}:"$PATH" {variables} "$@"
 "#
         );
         write_program(&terminal.lab(), lab);
@@ -83,6 +90,16 @@ exec env -i ${{TERM:+"TERM=$TERM"}} PATH={wrappers}:"$PATH" {variables} "$@"
     fn wrappers(&self) -> PathBuf {
         self.dir.path().join("wrappers")
     }
+}
+
+/// Returns the words that make backlings confine the command after them. There are none unless the
+/// tests run under `backlings serve`.
+fn confine_to(dir: &Path) -> String {
+    let Ok(backlings) = env::var("BACKLINGS_PROGRAM") else {
+        return String::new();
+    };
+    let dir = quote(&dir.to_string_lossy());
+    format!("{} __confine {dir}", quote(&backlings))
 }
 
 /// Prints a [`Terminal`]'s instructions, and keeps it until `backlings serve` stops.

@@ -1,16 +1,18 @@
 //! Passes a job to the reaper through its command line. An empty argument stands for a missing
 //! value or an unset flag, and ends a list.
 
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::path::PathBuf;
 use std::time::Duration;
 
 use crate::supervise::job::Job;
 use crate::supervise::launch::{Launch, User};
-use crate::supervise::sandbox::Sandbox;
+use crate::supervise::sandbox::{Level, Policy, Sandbox};
 
 /// The hidden first argument that makes backlings run as a reaper.
 pub(super) const REAPER_ARG: &str = "__reaper";
+
+const WRITES_ONLY: &str = "writes-only";
 
 /// The reaper's command-line arguments. The working directory and the environment are inherited.
 pub(super) struct ReaperArgs {
@@ -19,7 +21,7 @@ pub(super) struct ReaperArgs {
     pub(super) run_in_scratch: bool,
     pub(super) limits: ResourceLimits,
     pub(super) launch: Launch,
-    pub(super) sandbox: Option<Sandbox>,
+    pub(super) policy: Option<Policy>,
     pub(super) program: OsString,
     pub(super) args: Vec<OsString>,
 }
@@ -37,7 +39,7 @@ impl ReaperArgs {
     pub(super) fn encode(
         job: &Job,
         scratch: Option<PathBuf>,
-        sandbox: Option<&Sandbox>,
+        policy: Option<&Policy>,
         launch: Launch,
     ) -> Vec<OsString> {
         let mut args = vec![
@@ -52,7 +54,7 @@ impl ReaperArgs {
             encode_flag(launch.quit_first, "quit"),
             encode_flag(launch.free_startups, "free"),
         ];
-        args.extend(encode_sandbox(sandbox));
+        args.extend(encode_policy(policy));
 
         args.push(job.program.clone().into());
         args.extend(job.args.iter().cloned());
@@ -78,18 +80,17 @@ impl ReaperArgs {
             free_startups: !args.next()?.is_empty(),
         };
 
-        let sandbox = non_empty(args.next()?).map(|mode| Sandbox {
-            offline: mode == "offline",
-            read: decode_paths(&mut args),
-            write: decode_paths(&mut args),
-        });
+        let policy = match non_empty(args.next()?) {
+            Some(level) => Some(decode_policy(&level, &mut args)?),
+            None => None,
+        };
 
         Some(Self {
             scratch,
             run_in_scratch,
             limits,
             launch,
-            sandbox,
+            policy,
             program: args.next()?,
             args: args.collect(),
         })
@@ -104,17 +105,21 @@ fn encode_number(number: Option<u64>) -> OsString {
     number.map_or_else(OsString::new, |number| number.to_string().into())
 }
 
-fn encode_sandbox(sandbox: Option<&Sandbox>) -> Vec<OsString> {
-    let Some(sandbox) = sandbox else {
+fn encode_policy(policy: Option<&Policy>) -> Vec<OsString> {
+    let Some(policy) = policy else {
         return vec![OsString::new()];
     };
 
-    let mode = if sandbox.offline {
-        "offline"
-    } else {
-        "sandboxed"
+    let level = match policy.level {
+        Level::WritesOnly => WRITES_ONLY,
+        Level::Full => "full",
     };
-    let mut args = vec![mode.into()];
+    let sandbox = &policy.sandbox;
+    let mut args = vec![
+        level.into(),
+        encode_flag(policy.own_mounts, "mounts"),
+        encode_flag(sandbox.offline, "offline"),
+    ];
     for paths in [&sandbox.read, &sandbox.write] {
         args.extend(paths.iter().map(OsString::from));
         args.push(OsString::new());
@@ -131,6 +136,24 @@ fn decode_number<T: std::str::FromStr>(arg: OsString) -> Option<Option<T>> {
 
     let number = arg.to_str()?.parse().ok()?;
     Some(Some(number))
+}
+
+fn decode_policy(level: &OsStr, mut args: impl Iterator<Item = OsString>) -> Option<Policy> {
+    let level = if level == WRITES_ONLY {
+        Level::WritesOnly
+    } else {
+        Level::Full
+    };
+
+    Some(Policy {
+        level,
+        own_mounts: !args.next()?.is_empty(),
+        sandbox: Sandbox {
+            offline: !args.next()?.is_empty(),
+            read: decode_paths(&mut args),
+            write: decode_paths(&mut args),
+        },
+    })
 }
 
 fn decode_paths(args: impl Iterator<Item = OsString>) -> Vec<PathBuf> {

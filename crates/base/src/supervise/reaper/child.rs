@@ -18,7 +18,14 @@ const MIN_OPEN_FILES: u64 = 10_240;
 
 /// Starts the program, and returns its PID.
 pub(super) fn spawn(plan: &ReaperArgs) -> io::Result<Pid> {
-    let mut command = Command::new(&plan.program);
+    let mut command = match plan.policy.clone() {
+        Some(mut policy) => {
+            policy.sandbox.write.extend(plan.scratch.clone());
+            policy.sandbox.read.push(plan.program.clone().into());
+            policy.command(&plan.program)
+        }
+        None => Command::new(&plan.program),
+    };
     command.args(&plan.args).stdin(Stdio::null());
     if let Some(user) = plan.launch.user {
         user.apply(&mut command);
@@ -30,14 +37,6 @@ pub(super) fn spawn(plan: &ReaperArgs) -> io::Result<Pid> {
     let control = rustix::io::fcntl_dupfd_cloexec(rustix::stdio::stdin(), 3)?;
     // SAFETY: the closure only makes system calls; it neither allocates nor locks.
     unsafe { command.pre_exec(move || prepare_child(limits, reaper, &control)) };
-
-    if let Some(mut sandbox) = plan.sandbox.clone() {
-        sandbox.write.extend(plan.scratch.clone());
-        sandbox.read.push(plan.program.clone().into());
-        // SAFETY: the reaper is single-threaded, so no lock is held when it forks and the closure
-        // may allocate.
-        unsafe { command.pre_exec(move || sandbox.enforce()) };
-    }
 
     let dev_null = OpenOptions::new().write(true).open("/dev/null")?;
     let child = command.spawn()?;

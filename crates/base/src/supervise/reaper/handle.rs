@@ -21,7 +21,7 @@ use crate::supervise::error::SuperviseError;
 use crate::supervise::job::Job;
 use crate::supervise::launch::Launch;
 use crate::supervise::outcome::Stream;
-use crate::supervise::sandbox::Sandbox;
+use crate::supervise::sandbox::{Level, Policy};
 use crate::supervise::scratch;
 use crate::supervise::spawn::start_unlogged;
 use crate::supervise::startups::{self, Startups};
@@ -67,7 +67,7 @@ impl Reaper {
     /// Starts a reaper, which in turn starts `job`.
     pub fn start(
         program: &Path,
-        sandbox: Option<&Sandbox>,
+        policy: Option<&Policy>,
         launch: Launch,
         job: &Job,
     ) -> Result<(Self, [(Stream, OwnedFd); 2]), SuperviseError> {
@@ -83,7 +83,7 @@ impl Reaper {
             None => None,
         };
 
-        let mut command = reaper_command(program, sandbox, launch, job, scratch.as_deref());
+        let mut command = reaper_command(program, policy, launch, job, scratch.as_deref());
         command.stdin(OwnedFd::from(theirs));
         let process = start_unlogged(&mut command).map_err(|source| {
             // A missing directory is the job's problem, so that error names the job's program.
@@ -179,7 +179,7 @@ impl Drop for Reaper {
 /// Returns the command that starts a reaper, whose directory and environment the job inherits.
 fn reaper_command(
     program: &Path,
-    sandbox: Option<&Sandbox>,
+    policy: Option<&Policy>,
     launch: Launch,
     job: &Job,
     scratch: Option<&Path>,
@@ -190,7 +190,7 @@ fn reaper_command(
         .args(ReaperArgs::encode(
             job,
             scratch.map(Into::into),
-            sandbox,
+            policy,
             launch,
         ))
         .current_dir(&job.dir)
@@ -198,7 +198,7 @@ fn reaper_command(
         .stderr(Stdio::piped())
         .process_group(0);
 
-    if sandbox.is_some() {
+    if policy.is_some_and(|policy| policy.level == Level::Full) {
         command.env_clear();
         if let Some(path) = std::env::var_os("PATH") {
             command.env("PATH", path);

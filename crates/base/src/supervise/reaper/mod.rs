@@ -24,6 +24,7 @@ use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use super::launch::Launch;
 use super::monitor::{UsageMonitor, UsageSource as _};
 use super::poll_timeout::time_until;
+use super::sandbox::launcher::{self, CONFINE_ARG};
 use super::{scratch, startups};
 use args::{REAPER_ARG, ReaperArgs};
 use protocol::ReaperMessage;
@@ -32,20 +33,25 @@ use tree::Tree;
 /// How long a job may take to exit after `SIGQUIT`.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(8);
 
-/// Runs the reaper and returns its exit code, if this process was started as one. Call this first
-/// in `main`, and exit with the code if there is one.
+/// Runs the reaper or the sandbox's launcher and returns its exit code, if this process was started
+/// as one. Call this first in `main`, and exit with the code if there is one.
 pub fn dispatch() -> Option<ExitCode> {
     let mut args = std::env::args_os().skip(1);
-    if args.next()? != REAPER_ARG {
-        return None;
-    }
+    let role = args.next()?;
+    let role = role.to_str()?;
 
-    let Some(plan) = ReaperArgs::decode(args) else {
-        eprintln!("`{REAPER_ARG}` is internal to backlings and is not meant to be run by hand");
-        return Some(ExitCode::from(2));
+    let exit_code = match role {
+        REAPER_ARG => ReaperArgs::decode(args).map(|plan| {
+            run(&plan);
+            ExitCode::SUCCESS
+        }),
+        CONFINE_ARG => launcher::run(args),
+        _ => return None,
     };
-    run(&plan);
-    Some(ExitCode::SUCCESS)
+    exit_code.or_else(|| {
+        eprintln!("`{role}` is internal to backlings and is not meant to be run by hand");
+        Some(ExitCode::from(2))
+    })
 }
 
 /// Runs the job, removes its scratch directory, and tells backlings how the job ended.

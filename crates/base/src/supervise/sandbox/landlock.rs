@@ -15,12 +15,16 @@ const VERSION: ABI = ABI::V10;
 pub(super) fn protects_files() -> bool {
     strict_ruleset()
         .handle_access(AccessFs::from_all(ABI::V3))
+        .and_then(Ruleset::create)
         .is_ok()
 }
 
 /// Returns whether the kernel can block signals to processes outside the sandbox.
 pub(super) fn blocks_signals() -> bool {
-    strict_ruleset().scope(Scope::Signal).is_ok()
+    strict_ruleset()
+        .scope(Scope::Signal)
+        .and_then(Ruleset::create)
+        .is_ok()
 }
 
 fn strict_ruleset() -> Ruleset {
@@ -48,36 +52,17 @@ pub(super) fn restrict(readable: &[&Path], writable: &[&Path]) -> Result<(), Rul
     Ok(())
 }
 
-#[cfg(test)]
-mod tests {
-    use std::io::{self, ErrorKind, Write as _};
-    use std::os::unix::net::{UnixListener, UnixStream};
+/// Lets this thread write only to the given paths, and signal only the processes that it starts.
+pub(super) fn restrict_writes(writable: &[&Path]) -> Result<(), RulesetError> {
+    // Later versions count using a terminal or a socket as a write.
+    let write = AccessFs::from_write(ABI::V3);
 
-    use super::*;
+    Ruleset::default()
+        .handle_access(write)?
+        .scope(Scope::Signal)?
+        .create()?
+        .add_rules(path_beneath_rules(writable, write))?
+        .restrict_self()?;
 
-    #[test]
-    fn only_sockets_in_writable_directories_can_be_reached() {
-        if strict_ruleset()
-            .handle_access(AccessFs::ResolveUnix)
-            .is_err()
-        {
-            // The test harness would hide the output of `eprintln!`.
-            let notice = "skipped the test of Unix sockets in the sandbox, which needs Linux 7.1";
-            return writeln!(io::stderr(), "{notice}").unwrap();
-        }
-        let own = tempfile::tempdir().unwrap();
-        let other = tempfile::tempdir().unwrap();
-        let _server = UnixListener::bind(other.path().join("socket")).unwrap();
-
-        let sandboxed = || {
-            restrict(&[other.path()], &[own.path()]).unwrap();
-
-            let _server = UnixListener::bind(own.path().join("socket")).unwrap();
-            UnixStream::connect(own.path().join("socket")).unwrap();
-
-            let error = UnixStream::connect(other.path().join("socket")).unwrap_err();
-            assert_eq!(error.kind(), ErrorKind::PermissionDenied);
-        };
-        std::thread::scope(|scope| scope.spawn(sandboxed).join().unwrap());
-    }
+    Ok(())
 }

@@ -20,7 +20,7 @@ use super::job::{GRACE_PERIOD, Job, KILL_TIMEOUT};
 use super::launch::Launch;
 use super::monitor::UsageMonitor;
 use super::outcome::{ExitKind, Outcome, Stream, Termination};
-use super::sandbox::Sandbox;
+use super::sandbox::Policy;
 use super::{scratch, spawn};
 use job_object::JobObject;
 
@@ -50,7 +50,7 @@ enum Event {
 /// Runs `job` without a reaper. See [`super::Supervisor::run`].
 pub(super) fn run(
     _reaper: &Path,
-    _sandbox: Option<&Sandbox>,
+    _policy: Option<&Policy>,
     _launch: Launch,
     job: &Job,
     cancel: &Cancel,

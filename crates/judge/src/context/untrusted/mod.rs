@@ -55,7 +55,7 @@ pub(crate) fn supervisor_for(judge: &Judge, write: Option<&Path>) -> Supervisor 
 }
 
 /// Returns the supervisor for running the tests. In the sandbox, they can also write receipts,
-/// and they have no network if the system allows that.
+/// and they have no network.
 pub(crate) fn test_supervisor(
     judge: &Judge,
     exercise: &Exercise,
@@ -73,19 +73,19 @@ pub(crate) fn test_supervisor(
     // A program from conda or in the teacher's home directory isn't among the system's files.
     for program in exercise.needs().programs {
         if let Ok(path) = find_program(*program)
-            && let Ok(path) = path.canonicalize()
+            && let Ok(real) = path.canonicalize()
         {
-            sandbox.read.extend([path.with_file_name("../lib"), path]);
+            sandbox.read.extend([real.with_file_name("../lib"), path]);
         }
     }
 
     sandbox.write.push(receipts.dir.clone());
-    sandbox.offline = Sandbox::network_gap().is_none();
+    sandbox.offline = true;
     judge.supervisor.sandboxed(sandbox)
 }
 
 /// Returns the supervisor for a driver that needs to `read` these paths. In the sandbox, it can
-/// write only to its temporary directory, and it has no network if the system allows that.
+/// write only to its temporary directory, and it has no network.
 pub(crate) fn driver_supervisor(judge: &Judge, mut read: Vec<PathBuf>) -> Supervisor {
     if judge.trust != (Trust::Unconfirmed { sandboxed: true }) {
         return judge.supervisor.clone();
@@ -94,7 +94,7 @@ pub(crate) fn driver_supervisor(judge: &Judge, mut read: Vec<PathBuf>) -> Superv
     judge.supervisor.sandboxed(Sandbox {
         read,
         write: Vec::new(),
-        offline: Sandbox::network_gap().is_none(),
+        offline: true,
     })
 }
 

@@ -24,7 +24,7 @@ pub(crate) fn test(
     let exercise = request.exercise;
     let cancel = request.cancel;
 
-    let scratch = judge.cache_dir("tmp")?;
+    let scratch = judge.scratch_dir(exercise)?;
     let format = judge.workarounds().format;
     let lab_variables = verdict.lab_variables.clone();
     let data = built.and_then(|built| built.stage.data.as_deref());
@@ -34,7 +34,12 @@ pub(crate) fn test(
         free_startups: exercise.edits_project(),
         ..Launch::default()
     };
-    let supervisor = untrusted::test_supervisor(judge, exercise, data).with_launch(launch);
+    let supervisor = if is_trusted {
+        judge.own_test_supervisor(exercise, data)?
+    } else {
+        untrusted::test_supervisor(judge, exercise, data)
+    };
+    let supervisor = supervisor.with_launch(launch);
 
     cancel.with_child(|stop| {
         let tests = TestRunner {
