@@ -92,7 +92,13 @@ fn conclude(
         .flat_map(|score| score.suggested.clone())
         .collect();
     let skip = true;
-    let skipped = planning::set_skipped(context, &names_to_skip, skip)?;
+    let skipped = planning::set_skipped(
+        &context.workspace,
+        &context.course,
+        &mut context.store,
+        &names_to_skip,
+        skip,
+    )?;
 
     if is_json {
         return output::json(&serde_json::json!({ "subjects": scores, "skipped": skipped }));

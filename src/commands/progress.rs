@@ -13,7 +13,7 @@ pub struct Options {
     /// Show attempts, hints, time and reviews for each exercise
     #[arg(long)]
     exercises: bool,
-    /// Also show your skills and mock interviews, and your progress by week, topic and difficulty
+    /// Also show your skills, mock interviews and latest passes
     #[arg(long)]
     all: bool,
     /// Output format

@@ -35,12 +35,12 @@ struct SkipJson<'a> {
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
-    let mut context = open::context(global)?;
+    let context = &mut *open::context(global)?;
     let skip = !(options.undo || options.clear);
     let names = match options.what.as_slice() {
         [] if options.clear => planning::marked_as_skipped(&context.course, &context.store),
         [] => Vec::new(),
-        words => planning::select_to_skip(&context, words, skip)?,
+        words => planning::select_to_skip(context, words, skip)?,
     };
 
     let may_ask = skip && options.format.format == Format::Text && prompt::possible();
@@ -54,7 +54,13 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         }
     }
 
-    let changed = planning::set_skipped(&mut context, &names, skip)?;
+    let changed = planning::set_skipped(
+        &context.workspace,
+        &context.course,
+        &mut context.store,
+        &names,
+        skip,
+    )?;
     let skipped = planning::marked_as_skipped(&context.course, &context.store);
     if options.format.format == Format::Json {
         return output::json(&SkipJson {
@@ -69,11 +75,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             number => format!("No longer skipping {}.", count(number, "exercise")),
         }]
     } else if options.what.is_empty() {
-        [list(&context, &skipped), bypassed_note(&context)].concat()
+        [list(context, &skipped), bypassed_note(context)].concat()
     } else if changed.is_empty() {
         vec!["Nothing changed: those exercises are already done or skipped.".into()]
     } else {
-        confirmation(&context, &changed)
+        confirmation(context, &changed)
     };
     output::lines(lines)
 }

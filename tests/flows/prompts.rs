@@ -184,7 +184,7 @@ fn the_first_run_shows_a_task_and_offers_its_chapter() {
     terminal.wait_for_text("min read");
     terminal.send("q");
     let screen = terminal.wait_for_text("Not started.");
-    assert!(screen.contains("step 1/"), "{screen}");
+    assert!(screen.contains(" 0/"), "{screen}");
     terminal.send("q");
     assert_eq!(terminal.wait_for_exit().code(), Some(0));
     terminal.assert_restored();

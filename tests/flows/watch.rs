@@ -43,7 +43,7 @@ fn saving_judges_the_exercise_and_advances_on_a_pass() {
     watch.send("q");
     assert_eq!(watch.wait_for_exit().code(), Some(0));
     watch.assert_restored();
-    watch.wait_for_text("3 of 3 steps done");
+    watch.wait_for_text("3/3 steps done");
 }
 
 #[test]
@@ -65,10 +65,10 @@ fn keys_open_hints_help_and_the_exercise_list() {
     });
     watch.send("\r");
     watch.wait_for("exercise three", |text| {
-        text.contains("exercise 3/3") && text.contains("Not started")
+        text.contains("· three") && text.contains("Not started")
     });
-    watch.send("p");
-    watch.wait_for_text("exercise 2/3");
+    watch.send("lk\r");
+    watch.wait_for_text("· two");
     watch.send("s");
     watch.wait_for_text("The solution to two unlocks when you pass");
 }

@@ -2,6 +2,7 @@
 
 use backlings_base::text;
 use backlings_study::skills::{Counts, Next, Outcome};
+use backlings_ui::bar::apportion;
 use backlings_ui::{Mark, Style, Tone, skills as words};
 
 use crate::page::Page;
@@ -112,32 +113,4 @@ fn bar(counts: &Counts, width: usize, style: &Style) -> String {
     segments
         .map(|((outcome, _), cells)| pattern(outcome, cells, style))
         .collect()
-}
-
-/// Divides `width` cells in proportion to `counts`. A count above zero gets at least one, so that the
-/// bar hides nothing.
-fn apportion(counts: [usize; 4], width: usize) -> [usize; 4] {
-    let total: usize = counts.iter().sum();
-    let mut cells = counts.map(|count| usize::from(count > 0));
-
-    for _ in cells.iter().sum()..width {
-        let shortfall =
-            |index: &usize| (counts[*index] * width).saturating_sub(cells[*index] * total);
-        if let Some(index) = (0..counts.len()).max_by_key(shortfall) {
-            cells[index] += 1;
-        }
-    }
-    cells
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_bar_is_proportional_and_shows_even_a_single_exercise() {
-        assert_eq!(apportion([0, 0, 0, 7], 10), [0, 0, 0, 10]);
-        assert_eq!(apportion([6, 2, 0, 12], 10), [3, 1, 0, 6]);
-        assert_eq!(apportion([97, 1, 1, 1], 5), [2, 1, 1, 1]);
-    }
 }

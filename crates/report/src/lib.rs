@@ -17,4 +17,3 @@ mod skills;
 #[cfg(test)]
 mod tests;
 pub mod verdict;
-mod weeks;

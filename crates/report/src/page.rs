@@ -56,19 +56,10 @@ impl Page {
         self.wrapped(text, &bullet, "    ");
     }
 
-    /// Adds a line with `label`, and a progress bar in the rest of it.
-    pub(crate) fn bar(&mut self, label: &str, completion: Completion) {
-        self.bar_between(label, completion, "done");
-    }
-
-    /// Like [`Self::bar`], for all steps of a roadmap or an interview plan.
+    /// Adds a line with `label`, and the bar for a roadmap or an interview plan in the rest of it.
     pub(crate) fn total(&mut self, label: &str, steps: Completion) {
-        self.bar_between(label, steps, "steps done");
-    }
-
-    fn bar_between(&mut self, before: &str, Completion { done, total }: Completion, after: &str) {
-        let room = self.width.saturating_sub(text::width(before));
-        let bar = bar::labeled(done, total, after, room, &self.style);
-        self.lines.push(format!("{before}{bar}"));
+        let room = self.width.saturating_sub(text::width(label));
+        let bar = bar::bar(steps, room, &self.style);
+        self.lines.push(format!("{label}{bar}"));
     }
 }

@@ -151,28 +151,12 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
         );
 
         let agenda = planning::agenda(&context.workspace, &context.course, &context.store).unwrap();
-        let units = backlings_study::outline::outline(&context.course, context.store.progress());
         let style = backlings_ui::Style::colored();
         for width in [30, 56, 80] {
-            let lines = backlings_ui::week::lines(&agenda, width, 10, &style);
-            let mut page = crate::page::Page {
-                style,
-                width,
-                lines,
-            };
-            crate::weeks::add(&mut page, &units, None, 6);
-            crate::weeks::add_row(&mut page, &units, Some(16));
+            let map = backlings_ui::week::map(agenda.week().unwrap(), width, &style).unwrap();
             assert!(
-                page.lines.last().unwrap().contains('▸'),
-                "{:#?}",
-                page.lines
-            );
-            let lines = page.lines;
-            assert!(
-                lines
-                    .iter()
-                    .all(|it| backlings_base::text::width(it) <= width),
-                "{lines:#?}"
+                map.contains('▸') && backlings_base::text::width(&map) <= width,
+                "{map}"
             );
         }
     }
@@ -186,10 +170,7 @@ fn the_panel_has_the_roadmaps_total_and_no_row_that_reports_nothing() {
 
     let roadmap = Sequence::of_roadmap(&context.course, context.store.progress());
     let total = format!(" 0/{} steps done", roadmap.completion().total);
-    assert!(
-        lines[0].ends_with(&total) && lines.len() <= 12,
-        "{lines:#?}"
-    );
+    assert!(lines[0].contains(&total) && lines.len() <= 12, "{lines:#?}");
 
     let text = lines.join("\n");
     assert!(text.contains("Next step "), "{text}");
@@ -210,10 +191,10 @@ fn a_terminal_gets_the_map_and_the_names_of_the_unfinished_exercises() {
 
     let guide = learner.context.course.guide().unwrap();
     let progress = Progress::new(&learner.context, &guide).unwrap();
-    for height in [14, 19, 20, 30] {
+    for height in [14, 16, 24, 30] {
         let lines = crate::progress::text::summary(&progress, Some(height));
         let text = lines.join("\n");
-        assert!(lines.len() <= height - 2 && !text.contains('`'), "{text}");
+        assert!(lines.len() <= height - 2, "{text}");
         assert!(names.iter().all(|name| text.contains(name)), "{text}");
 
         let map_rows = lines.iter().filter(|line| line.contains("Weeks ")).count();
@@ -229,7 +210,7 @@ fn the_full_roadmap_lists_its_next_steps() {
 
     let text = crate::progress::text::summary(&progress, Some(14)).join("\n");
     assert!(
-        text.contains("Next steps") && !text.contains("Weeks"),
+        text.contains("Next step") && !text.contains("Weeks"),
         "{text}"
     );
 }
@@ -265,15 +246,16 @@ fn the_list_of_the_full_roadmap_has_its_total() {
         let lines = list::render(&list::Learner::of(context), &query).unwrap();
 
         let roadmap = Sequence::of_roadmap(&context.course, context.store.progress());
-        let total = format!("0 of {} steps done", roadmap.completion().total);
+        let total = format!("0/{} steps done", roadmap.completion().total);
         let ending = lines[lines.len() - 6..].join(" ");
         assert!(ending.contains(&total), "{total} in {language}: {ending}");
     }
 }
 
 #[test]
-fn progress_says_that_its_totals_leave_out_skipped_exercises() {
+fn a_skip_changes_no_total() {
     let mut learner = Learner::new("junior", &[Rust]);
+    let before = learner.progress();
     let skipped = learner
         .context
         .store
@@ -281,7 +263,11 @@ fn progress_says_that_its_totals_leave_out_skipped_exercises() {
     skipped.unwrap();
 
     let text = learner.progress_text();
-    assert!(text.contains("1 skipped (not in the totals)"), "{text}");
+    assert!(text.contains(" skipped"), "{text}");
+    let after = learner.progress();
+    assert_eq!(after["week"]["steps"], before["week"]["steps"]);
+    assert_eq!(after["total"], before["total"]);
+    assert_eq!(after["total"], learner.roadmap()["total"]);
 }
 
 #[test]
@@ -299,16 +285,12 @@ fn readiness_says_how_it_differs_from_the_skills_before_it_lists_its_goals() {
 }
 
 #[test]
-fn the_short_roadmap_ends_with_the_current_block() {
+fn the_short_roadmap_leaves_the_weeks_to_progress() {
     let context = &Learner::new("junior", &[Rust]).context;
     let roadmap = RoadmapJson::new(context, "junior");
     let [short, full] = [false, true]
         .map(|all| crate::roadmap::text::lines(context, &roadmap, None, all).join("\n"));
-    let (_, end) = short.split_once("15-16").unwrap();
-    assert!(
-        end.contains("weeks 1-4") && end.lines().count() < 16,
-        "{short}"
-    );
+    assert!(!short.contains("15-16"), "{short}");
     assert!(full.contains("http1_server") && !short.contains("http1_server"));
 }
 

@@ -35,12 +35,12 @@ mod schedule;
 mod fixture;
 
 pub use activity::{activity, current_names, today};
-pub use completion::Completion;
 pub use completion::parts::{PassedParts, passed_parts, revealed_parts};
 pub use completion::step::{Step, StepPart};
+pub use completion::{Completion, State};
 pub use inclusion::{
-    Optional, is_for_other_learners, is_optional, is_skipped, other_language, problem_language,
-    teaches_other_language, why_optional,
+    Optional, is_for_other_learners, is_optional, is_required, is_skipped, other_language,
+    problem_language, teaches_other_language, why_optional,
 };
 pub use next_exercise::arrival_note;
 pub use next_exercise::choices::{follow_languages, set_skipped, set_warm_up, warm_up_language};
@@ -53,8 +53,9 @@ pub use next_exercise::sequence::{
 };
 pub use reviews::review_questions::review_questions;
 pub use roadmap::{
-    blocks, comes_first, first_project, for_learner, is_in_roadmap, main_project,
-    offered_exercises, offered_roadmaps, roadmap_exercises, roadmap_order, suggested_topics,
+    blocks, comes_first, counted_exercises, first_project, for_learner, is_in_roadmap,
+    main_project, offered_exercises, offered_roadmaps, roadmap_exercises, roadmap_order,
+    suggested_topics,
 };
 pub use schedule::learner_speed::LearnerSpeed;
 pub use schedule::{Pace, Schedule, ScheduleStatus, ScheduledBlock, reschedule};

@@ -8,12 +8,9 @@ use backlings_study::unfinished::Unfinished;
 use backlings_study::{Pace, ScheduleStatus};
 use jiff::civil::Date;
 
-/// Describes how far the learner is, as in "3 of 53 steps done, 4-day streak".
+/// Describes how far the learner is, as in "3/53 steps done, 4-day streak".
 pub fn standing(agenda: &Agenda) -> String {
-    let done = format!(
-        "{} of {} steps done",
-        agenda.completion.done, agenda.completion.total
-    );
+    let done = agenda.completion.to_string();
     match agenda.streak {
         0 | 1 => done,
         days => format!("{done}, {days}-day streak"),

@@ -5,7 +5,7 @@ use backlings_study::agenda::{Agenda, Focus};
 use backlings_study::recap::Recap;
 
 use super::layout::{Layout, Priority};
-use super::{Mark, Style, Tone, invocation};
+use super::{Mark, Style, Tone, bar, invocation};
 
 /// The priority of each thing that is named as built. The rest are counted.
 const BUILT: [Priority; 4] = [
@@ -15,21 +15,17 @@ const BUILT: [Priority; 4] = [
     Priority::Medium,
 ];
 
-/// Says what has ended and how much of it passed, as in "Week 4 finished: 22 steps passed".
+/// Says what has ended, as in "Week 4 finished, with 2 exercises skipped".
 pub fn headline(recap: &Recap) -> String {
-    let done = recap.steps.done;
-    let total = recap.steps.total;
-
-    let mut headline = match recap.week {
-        Some(week) if done < total => format!("End of week {week}: {done} of {total} steps passed"),
-        Some(week) => format!("Week {week} finished: {} passed", count(done, "step")),
-        None if done == 0 => "No steps are left on your roadmap: none passed".into(),
-        None => format!("Roadmap finished: {} passed", count(done, "step")),
+    let headline = match recap.week {
+        Some(week) if recap.steps.remaining() > 0 => format!("End of week {week}"),
+        Some(week) => format!("Week {week} finished"),
+        None => "Roadmap finished".into(),
     };
-    if recap.skipped > 0 {
-        headline += &format!(", {} skipped", count(recap.skipped, "exercise"));
+    match recap.skipped.len() {
+        0 => headline,
+        skipped => format!("{headline}, with {} skipped", count(skipped, "exercise")),
     }
-    headline
 }
 
 /// Says what follows the end of the learner's roadmap.
@@ -46,7 +42,7 @@ pub fn layout(recap: &Recap, agenda: &Agenda, width: usize, style: &Style) -> La
     let headline = style.paint(Tone::Strong, headline(recap));
     layout.add(
         Priority::Required,
-        style.marked(Mark::Passed, &headline, width),
+        style.marked(bar::mark(recap.steps), &headline, width),
     );
 
     for (index, (achievement, priority)) in recap.built.iter().zip(BUILT).enumerate() {

@@ -16,9 +16,7 @@ pub fn summary(skills: &Skills, columns: usize, style: &Style) -> Vec<String> {
     }];
 
     if let Some(closest) = skills.closest() {
-        let solved = closest.counts.alone;
-        let total = closest.counts.total;
-        parts.push(format!("closest: {} ({solved}/{total})", closest.title));
+        parts.push(format!("closest: {}", closest.title));
 
         if let Some(step) = &closest.next
             && step.action != Action::Solve

@@ -38,6 +38,8 @@ pub enum Mark {
     Pending,
     /// Begun, but not done yet.
     Started,
+    /// Skipped, at least in part.
+    Skipped,
     /// The learner's current position.
     Current,
     /// Needs attention.
@@ -205,6 +207,7 @@ impl Style {
             Mark::Failed => ("✗", "x"),
             Mark::Pending | Mark::Dot => ("·", "-"),
             Mark::Started => ("◐", "~"),
+            Mark::Skipped => ("─", "="),
             Mark::Current => ("▸", ">"),
             Mark::Attention => ("!", "!"),
             Mark::Bullet => ("•", "*"),

@@ -1,15 +1,14 @@
 //! Renders the answer to "what do I do today, and why?" for watch mode and `backlings progress`.
 
 use backlings_base::text::{self, capitalized, first_few, minutes};
-use backlings_study::Completion;
 use backlings_study::agenda::{Agenda, Focus, NextTask, Work};
 use backlings_study::week::{Upcoming, UpcomingKind, Week};
 
-use super::{Mark, Style, Tone, agenda, invocation, recap};
+use super::layout::Priority;
+use super::{Mark, Style, Tone, agenda, bar, invocation};
 
 /// The most items that the list has, however tall the window is.
 const MAX_ITEMS: usize = 6;
-const MIN_ITEMS: usize = 3;
 /// A narrower window has no room to say when each item is due.
 const MIN_WIDTH_FOR_DATES: usize = 52;
 
@@ -18,7 +17,7 @@ const MIN_WIDTH_FOR_DATES: usize = 52;
 pub struct View {
     /// The week and its theme.
     pub heading: String,
-    why: String,
+    pub why: String,
     items: Vec<Item>,
     /// How much is left, and the pace.
     pub facts: String,
@@ -30,51 +29,29 @@ struct Item {
     title: String,
     when: String,
     minutes: u32,
+    is_reading: bool,
 }
 
-/// Renders the view. To fit in `rows`, it gives up blank lines, then items down to three, and then
-/// the reason for the week's theme.
-pub fn lines(agenda: &Agenda, width: usize, rows: usize, style: &Style) -> Vec<String> {
-    if let Focus::Finished { recap, .. } = &agenda.focus {
-        return recap::layout(recap, agenda, width, style).fit(rows);
+/// Renders one line with a bar for each week, and marks the learner's. Without room for bars, each week
+/// gets a mark.
+pub fn map(week: &Week, width: usize, style: &Style) -> Option<String> {
+    let (first, _) = week.all_weeks.first()?;
+    let mut line = format!("Weeks {first}-{} ", week.total);
+
+    let columns_per_week = width.saturating_sub(text::width(&line)) / week.all_weeks.len();
+    let has_bars = style.draws_bars() && columns_per_week > bar::WEEK_WIDTH;
+    let gap = if columns_per_week > 1 { " " } else { "" };
+
+    for &(number, steps) in &week.all_weeks {
+        let cells = bar::cells(steps, bar::WEEK_WIDTH, style);
+        line += &match (has_bars, week.number == Some(number)) {
+            (true, true) => style.sign(Mark::Current) + &cells,
+            (true, false) => format!(" {cells}"),
+            (false, true) => format!("{gap}{}", style.sign(Mark::Current)),
+            (false, false) => format!("{gap}{}", style.sign(bar::mark(steps))),
+        };
     }
-
-    let view = View::of(agenda, style);
-    let paragraph = |text: &str, indent, tone| {
-        if text.is_empty() {
-            return Vec::new();
-        }
-        text::wrap(text, width, indent, indent)
-            .into_iter()
-            .map(|line| style.paint(tone, line))
-            .collect()
-    };
-    let mut header = paragraph(&view.heading, "", Tone::Strong);
-    let why = paragraph(&view.why, "", Tone::Dim);
-    let mut footer = paragraph(&view.facts, "  ", Tone::Info);
-    footer.extend(paragraph(&view.untouched_note(), "  ", Tone::Info));
-
-    let fewest_items = view.items.len().min(MIN_ITEMS);
-    let rows_with_why = header.len() + why.len() + fewest_items + footer.len();
-    if view.items.is_empty() || rows_with_why <= rows {
-        header.extend(why);
-    }
-
-    let room = rows.saturating_sub(header.len() + footer.len());
-    let items: Vec<String> = view
-        .item_lines(width.saturating_sub(2), style)
-        .into_iter()
-        .take(room.max(MIN_ITEMS))
-        .map(|line| format!("  {line}"))
-        .collect();
-
-    let has_gaps = !items.is_empty() && room >= items.len() + 2;
-    let gap = if has_gaps {
-        vec![String::new()]
-    } else {
-        Vec::new()
-    };
-    [header, gap.clone(), items, gap, footer].concat()
+    Some(style.cut(&line, width).into_owned())
 }
 
 impl View {
@@ -97,12 +74,10 @@ impl View {
     }
 
     fn of_week(week: &Week, agenda: &Agenda, separator: &str) -> Self {
-        let Completion { done, total } = week.steps;
         let time_left = minutes(week.minutes_left);
         let work_left = match week.number {
-            Some(_) => format!("This week: {done}/{total} steps done, {time_left} left"),
-            // A count without a week would look like the roadmap's total.
-            None => format!("{} left ({time_left})", text::count(total - done, "step")),
+            Some(_) => format!("{time_left} left this week"),
+            None => format!("{time_left} left"),
         };
 
         let mut facts = vec![work_left];
@@ -149,18 +124,27 @@ impl View {
         self.items.iter().take(MAX_ITEMS).map(describe).collect()
     }
 
-    /// Renders a line for each of the next few steps.
-    pub fn item_lines(&self, width: usize, style: &Style) -> Vec<String> {
+    /// Renders a line for each of the next few steps, with its priority. Chapters never crowd out the
+    /// first step.
+    pub fn item_lines(&self, width: usize, style: &Style) -> Vec<(Priority, String)> {
+        let first_step = self.items.iter().position(|it| !it.is_reading).unwrap_or(0);
+
         let mut lines = Vec::new();
         for (index, item) in self.items.iter().take(MAX_ITEMS).enumerate() {
-            let mark = if index == 0 {
+            let priority = match index.checked_sub(first_step) {
+                None => Priority::High,
+                Some(0) => Priority::Required,
+                Some(1) => Priority::Medium,
+                Some(_) => Priority::Low,
+            };
+            let mark = if index == first_step {
                 Mark::Current
             } else {
                 Mark::Pending
             };
             // The mark and a space take two columns.
             let line = item.line(width.saturating_sub(2), style);
-            lines.push(format!("{} {line}", style.sign(mark)));
+            lines.push((priority, format!("{} {line}", style.sign(mark))));
         }
         lines
     }
@@ -178,47 +162,12 @@ impl Item {
     }
 }
 
-/// Renders a line for the week's next step.
-pub fn next_step(week: &Week, agenda: &Agenda, width: usize, style: &Style) -> Option<String> {
-    let is_step = |upcoming: &&Upcoming| matches!(upcoming.kind, UpcomingKind::Step(_));
-    let step = week.upcoming.iter().find(is_step)?;
-    Some(upcoming_item(step, week, agenda).line(width, style))
-}
-
-/// Renders a line for the chapters that come before the week's next step, if there are any.
-pub fn reading_first(week: &Week, width: usize, style: &Style) -> Option<String> {
-    let mut chapters = 0;
-    let mut minutes = 0;
-    for upcoming in &week.upcoming {
-        let UpcomingKind::Reading(number) = upcoming.kind else {
-            break;
-        };
-        chapters += number;
-        minutes += upcoming.minutes;
-    }
-
-    let first = &week.upcoming.first()?.title;
-    let title = match chapters {
-        0 => return None,
-        1 => first.clone(),
-        _ => format!("{chapters} chapters, starting with {first}"),
-    };
-    let when = String::new();
-    Some(
-        Item {
-            title,
-            when,
-            minutes,
-        }
-        .line(width, style),
-    )
-}
-
 fn upcoming_item(upcoming: &Upcoming, week: &Week, agenda: &Agenda) -> Item {
     Item {
         title: title(upcoming, agenda),
         when: when(upcoming, week, agenda),
         minutes: upcoming.minutes,
+        is_reading: matches!(upcoming.kind, UpcomingKind::Reading(_)),
     }
 }
 
@@ -264,5 +213,6 @@ fn task_item(task: &NextTask) -> Item {
         title,
         when: agenda::when(task.in_days),
         minutes: task.minutes,
+        is_reading: false,
     }
 }

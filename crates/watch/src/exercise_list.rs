@@ -21,8 +21,16 @@ pub(super) struct ExerciseList {
     sequence: Sequence,
     /// Whether this is a mock interview, in which exercises under review count as not done.
     interview: bool,
-    /// The heading of each exercise's week, by name, if the list is in the roadmap's order.
-    weeks: HashMap<String, String>,
+    /// The places of the learner's own exercises, by name.
+    places: HashMap<String, Place>,
+}
+
+/// Where the list shows an exercise.
+#[derive(Clone, Debug)]
+pub struct Place {
+    pub order: usize,
+    /// The heading of the week in which it begins, such as "Week 5: Databases".
+    pub heading: String,
 }
 
 impl ExerciseList {
@@ -46,7 +54,7 @@ impl ExerciseList {
 
         let mut list = Self::of(&course, &names);
         list.sequence = sequence;
-        list.weeks = weeks(&course, progress);
+        list.places = places(&course, progress);
         list
     }
 
@@ -76,7 +84,7 @@ impl ExerciseList {
             sequence: Sequence::new(indices.iter().map(|&it| &course.exercises()[it].name)),
             indices: Mutex::new(indices),
             interview: false,
-            weeks: HashMap::new(),
+            places: HashMap::new(),
         }
     }
 
@@ -175,33 +183,44 @@ impl ExerciseList {
         self.interview
     }
 
-    /// Returns the heading of the exercise's week, which is empty for an extra.
-    pub(super) fn week_heading(&self, exercise: &Exercise) -> String {
-        match self.weeks.get(&exercise.name) {
-            Some(heading) if self.sequence.contains(&exercise.name) => heading.clone(),
-            _ => String::new(),
-        }
+    pub(super) fn place(&self, exercise: &Exercise) -> Option<Place> {
+        self.places.get(&exercise.name).cloned()
+    }
+
+    /// Returns whether an exercise is part of the learner's total.
+    pub(super) fn counts(&self, exercise: &Exercise) -> bool {
+        self.sequence.counts(&exercise.name)
     }
 }
 
-/// Maps each exercise of the roadmap to the heading of the first week that has it. An interview
-/// plan has no weeks.
-fn weeks(course: &Course, progress: &Progress) -> HashMap<String, String> {
-    let mut weeks = HashMap::new();
-    let interview_plan = progress.active_interview_plan(backlings_study::today());
-    if interview_plan.is_some() {
-        return weeks;
+/// Returns the place of each exercise of the roadmap, including the skipped ones. An interview plan has
+/// its own order, and no weeks.
+fn places(course: &Course, progress: &Progress) -> HashMap<String, Place> {
+    let mut places = HashMap::new();
+    let mut add = |name: &str, heading| {
+        let order = places.len();
+        places
+            .entry(name.into())
+            .or_insert(Place { order, heading });
+    };
+
+    if let Some(plan) = progress.active_interview_plan(backlings_study::today()) {
+        for name in plan.exercises() {
+            add(name, "Interview plan".into());
+        }
+        return places;
     }
 
     for unit in outline(course, progress) {
         for entry in &unit.entries {
-            let Some(step) = entry.step() else { continue };
-            let heading = match entry.week {
-                Some(week) => unit.week_heading(week),
-                None => unit.label.clone(),
+            let Some(exercise) = entry.exercise() else {
+                continue;
             };
-            weeks.entry(step.exercise.clone()).or_insert(heading);
+            match entry.week {
+                Some(week) => add(&exercise.name, unit.week_heading(week)),
+                None => add(&exercise.name, unit.heading()),
+            }
         }
     }
-    weeks
+    places
 }

@@ -9,10 +9,8 @@ pub enum Action {
     Hint,
     /// Shows the chapter.
     Chapter,
-    /// Goes to the next exercise.
+    /// Goes to the next exercise, and offers to skip one that hasn't passed.
     Next,
-    /// Goes to the previous exercise.
-    Previous,
     /// Puts the project first, or returns to the roadmap's order.
     Project,
     /// Gets the code that a stage builds on.
@@ -25,10 +23,8 @@ pub enum Action {
     Focus,
     /// Shows or hides the output of passing tests.
     ShowOutput,
-    /// Shows the full verdict.
+    /// Shows the full verdict or, after a pass, the explanation and then the answer to its question.
     Everything,
-    /// Shows the answer to the follow-up question after a pass.
-    Answer,
     /// Checks the exercise with the real tool.
     RealCheck,
     /// Shows the problem statement or an incident's dashboard.
@@ -53,12 +49,8 @@ pub enum Action {
     Quiz,
     /// Starts the interview plan's next task.
     PlanTask,
-    /// Starts a mock interview.
-    Mock,
-    /// Rechecks all completed exercises.
-    Check,
-    /// Switches to the exercise whose file was just saved, or to the stage that failed its check.
-    GoToSaved,
+    /// Switches to the exercise that needs the learner, such as a stage that failed its check.
+    GoTo,
     /// Continues after a pass, or dismisses the hint.
     Continue,
     /// Shows the help.
@@ -88,63 +80,61 @@ const fn binding(keys: &'static [Key], action: Action, help: &'static str) -> Bi
 
 /// The footer's keys and their labels. They keep their order in every state. After a pass, the solution
 /// takes the place of the hint.
-pub const FOOTER: [(Action, &str); 7] = [
+pub const FOOTER: [(Action, &str); 8] = [
     (Action::Hint, "hint"),
     (Action::Open, "open"),
     (Action::Next, "next"),
     (Action::List, "list"),
+    (Action::Agenda, "week"),
     (Action::Reset, "reset"),
     (Action::Help, "help"),
     (Action::Quit, "quit"),
 ];
 
-/// The main screen's bindings, under their headings on the help screen.
+/// The keys that the help screen always shows.
 #[rustfmt::skip]
-pub const MAIN: &[(&str, &[Binding])] = &[
-    ("Every day", &[
-        binding(&[Key::Char('o')], Action::Open, "open your editor at the first error or missing code"),
-        binding(&[Key::Char('h')], Action::Hint, "show the next hint (each reveals more)"),
-        binding(&[Key::Char('t')], Action::Chapter, "read the chapter for this exercise"),
-        binding(&[Key::Char('i')], Action::Inspect, "show the instructions or an incident's dashboard"),
-        binding(&[Key::Char('a')], Action::Everything, "show the full result, or the explanation after a pass"),
-        binding(&[Key::Char('y')], Action::Answer, "show the answer to the follow-up question (after you pass)"),
-        binding(&[Key::Char('s')], Action::Solution, "show the solution (after you pass, or after the last hint)"),
-        binding(&[Key::Enter, Key::Char(' '), Key::Escape], Action::Continue, "continue after a pass, or dismiss the hint"),
-        binding(&[Key::Char('n')], Action::Next, "go to the next exercise"),
-        binding(&[Key::Char('p')], Action::Previous, "go to the previous exercise"),
-        binding(&[Key::Char('l')], Action::List, "list the exercises (ROADMAP.md has links to them)"),
-        binding(&[Key::Char('w')], Action::Agenda, "show this week's steps and what is due today"),
-        binding(&[Key::Char('x')], Action::Reset, "reset the exercise or the current part (asks first)"),
-        binding(&[Key::Char('u')], Action::Undo, "undo the last reset, review, skip or switch of code"),
-        binding(&[Key::Char('?')], Action::Help, "show this help"),
-        binding(&[Key::Char('q'), Key::Ctrl('c'), Key::Ctrl('d')], Action::Quit, "quit (q and Esc first close a view such as this one)"),
-    ]),
-    ("Testing and debugging", &[
-        binding(&[Key::Char('r')], Action::Run, "rerun the tests"),
-        binding(&[Key::Char('f')], Action::Focus, "run only the first failing test until it passes"),
-        binding(&[Key::Char('d')], Action::ShowOutput, "show or hide the debug output of passing tests"),
-        binding(&[Key::Char('e')], Action::RealCheck, "run the real external tool, such as Terraform"),
-    ]),
-    ("Reviews and interviews", &[
-        binding(&[Key::Char('v')], Action::Review, "review an exercise that is due (asks first)"),
-        binding(&[Key::Char('+')], Action::QueueReview, "queue this exercise for review tomorrow (after you pass)"),
-        binding(&[Key::Char('z')], Action::Quiz, "quiz yourself with flashcards"),
-        binding(&[Key::Char('b')], Action::PlanTask, "begin the next task of your interview plan"),
-        binding(&[Key::Char('m')], Action::Mock, "start a mock interview (asks first)"),
-    ]),
-    ("Other keys", &[
-        binding(&[Key::Tab], Action::Project, "put your project first, or go back to the roadmap's order"),
-        binding(&[Key::Char('j')], Action::Join, "get a stage's starting code or its patch, or skip ahead"),
-        binding(&[Key::Char('>')], Action::ResumeSchedule, "move your schedule so that it continues from today"),
-        binding(&[Key::Char('g')], Action::GoToSaved, "switch to the exercise you just saved, or to a failed check"),
-        binding(&[Key::Char('c')], Action::Check, "check that all completed exercises still pass"),
-        binding(&[Key::Ctrl('l')], Action::Redraw, "redraw the screen"),
-        binding(&[Key::Ctrl('z')], Action::Suspend, "suspend to the shell (resume with `fg`)"),
-    ]),
+pub const EVERYDAY: [Binding; 12] = [
+    binding(&[Key::Char('o')], Action::Open, "open your editor"),
+    binding(&[Key::Char('i')], Action::Inspect, "show the instructions"),
+    binding(&[Key::Char('t')], Action::Chapter, "read the chapter"),
+    binding(&[Key::Char('h')], Action::Hint, "show the next hint"),
+    binding(&[Key::Char('s')], Action::Solution, "show the solution"),
+    binding(&[Key::Enter, Key::Char(' '), Key::Escape], Action::Continue, "continue, or dismiss a hint"),
+    binding(&[Key::Char('n')], Action::Next, "go on: skip, or leave for later"),
+    binding(&[Key::Char('l')], Action::List, "list all exercises"),
+    binding(&[Key::Char('w')], Action::Agenda, "show your progress and week"),
+    binding(&[Key::Char('x')], Action::Reset, "reset your part or exercise"),
+    binding(&[Key::Char('u')], Action::Undo, "undo a reset or a skip"),
+    binding(&[Key::Char('q'), Key::Ctrl('c'), Key::Ctrl('d')], Action::Quit, "close this view, or quit"),
+];
+
+/// The keys that the help screen only shows while they apply.
+#[rustfmt::skip]
+pub const OCCASIONAL: [Binding; 13] = [
+    binding(&[Key::Char('a')], Action::Everything, "show the whole result"),
+    binding(&[Key::Char('r')], Action::Run, "rerun the tests"),
+    binding(&[Key::Char('f')], Action::Focus, "run one failing test, or all"),
+    binding(&[Key::Char('d')], Action::ShowOutput, "show passing tests' output"),
+    binding(&[Key::Char('e')], Action::RealCheck, "run the real tool"),
+    binding(&[Key::Char('g')], Action::GoTo, "go back to your work"),
+    binding(&[Key::Char('j')], Action::Join, "get a stage's starting code"),
+    binding(&[Key::Tab], Action::Project, "put the project first, or back"),
+    binding(&[Key::Char('v')], Action::Review, "start today's review"),
+    binding(&[Key::Char('+')], Action::QueueReview, "review this tomorrow"),
+    binding(&[Key::Char('z')], Action::Quiz, "practice with flashcards"),
+    binding(&[Key::Char('b')], Action::PlanTask, "begin your plan's next task"),
+    binding(&[Key::Char('>')], Action::ResumeSchedule, "move your schedule to today"),
+];
+
+/// The keys that mean the same in most terminal programs, so the help screen leaves them out.
+const CONVENTIONAL: [Binding; 3] = [
+    binding(&[Key::Char('?')], Action::Help, ""),
+    binding(&[Key::Ctrl('l')], Action::Redraw, ""),
+    binding(&[Key::Ctrl('z')], Action::Suspend, ""),
 ];
 
 fn bindings() -> impl Iterator<Item = &'static Binding> {
-    MAIN.iter().flat_map(|(_, bindings)| *bindings)
+    EVERYDAY.iter().chain(&OCCASIONAL).chain(&CONVENTIONAL)
 }
 
 /// Returns the action for a key on the main screen, ignoring case.
@@ -183,36 +173,6 @@ pub fn name(key: Key) -> String {
     }
 }
 
-/// The key bindings for the other screens, with their descriptions.
-pub const OTHERS: &[(&str, &[(&str, &str)])] = &[
-    (
-        "In the exercise list",
-        &[
-            ("j k g G", "move (or use the arrow keys, PgUp and PgDn)"),
-            ("Enter", "open the selected exercise"),
-            ("x", "reset the selected exercise (asks first)"),
-            ("u", "undo the last reset"),
-            ("/", "search the whole course by title, topic or concept"),
-            ("d", "toggle showing only completed exercises"),
-            ("p", "toggle showing only pending exercises"),
-            ("s", "toggle showing only unfinished exercises"),
-            ("q, Esc", "back"),
-        ],
-    ),
-    (
-        "In the pager",
-        &[
-            (
-                "j k g G Space",
-                "scroll (or use the arrow keys, PgUp and PgDn)",
-            ),
-            ("/ n N", "search, and go to the next or previous match"),
-            ("v", "view the text in your editor, or compare the solution"),
-            ("q, Esc", "back"),
-        ],
-    ),
-];
-
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeSet;
@@ -235,14 +195,8 @@ mod tests {
     fn the_docs_mention_every_key() {
         let docs = include_str!("../../../docs/reference/commands.md");
         let main = bindings().flat_map(|binding| binding.keys);
-        let others = OTHERS
-            .iter()
-            .flat_map(|(_, bindings)| *bindings)
-            .flat_map(|(keys, _)| keys.split_whitespace())
-            .map(|key| key.trim_end_matches(',').to_string());
         let missing: BTreeSet<String> = main
             .map(|&key| name(key))
-            .chain(others)
             .map(|key| format!("`{key}`"))
             .filter(|key| !docs.contains(key))
             .collect();

@@ -249,7 +249,7 @@ fn a_moved_course_is_found_automatically_or_specified_once() {
         project.path().join("far/away"),
     );
     fs::rename(project.course_dir(), &renamed).unwrap();
-    assert_output(project.run(&["list"]), 0, &["has moved to", "of 2 steps"]);
+    assert_output(project.run(&["list"]), 0, &["has moved to", "/2 steps"]);
     fs::create_dir(far.parent().unwrap()).unwrap();
     fs::rename(renamed, &far).unwrap();
     // A different course nearby is not mistaken for the one that moved.
@@ -260,7 +260,7 @@ fn a_moved_course_is_found_automatically_or_specified_once() {
         0,
         &["has moved to"],
     );
-    assert!(!assert_output(project.run(&["list"]), 0, &["of 2 steps"]).contains("moved"));
+    assert!(!assert_output(project.run(&["list"]), 0, &["/2 steps"]).contains("moved"));
 }
 
 #[test]
@@ -331,7 +331,7 @@ fn a_roadmap_includes_its_beside_sections() {
     assert_output(
         project.run(&["list", "roadmap=custom"]),
         0,
-        &["second", "0 of 1 step done"],
+        &["second", "0/1 steps done"],
     );
 }
 

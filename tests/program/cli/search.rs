@@ -69,7 +69,7 @@ fn a_terminal_gets_whole_words_first_and_scripts_get_the_course_order() {
         |text: &str| text.find("kubernetes").unwrap() < text.find("uber_trips").unwrap();
 
     let terminal = Terminal::spawn(&project.workspace(), &["list", "uber"]);
-    assert!(!is_in_course_order(&terminal.wait_for_text("of 2 steps")));
+    assert!(!is_in_course_order(&terminal.wait_for_text("/2 steps")));
 
     assert!(is_in_course_order(&project.stdout_of(&["list", "uber"])));
     let names = column(&project, &["list", "uber"], "exercises", "name");

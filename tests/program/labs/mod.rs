@@ -139,7 +139,7 @@ fn watch_mode_keeps_a_server_only_while_it_is_needed() {
     watch.wait_for_text("left: 3");
     assert_eq!(starts(&project).len(), 2);
 
-    watch.send("n");
+    watch.send("nn");
     eventually("the server to stop", || is_gone(&starts(&project)[1]));
 }
 

@@ -345,7 +345,7 @@ fn a_go_programmer_reaches_the_first_stage_without_the_warm_up() {
         terminal.wait_for_text(question);
         terminal.send(keys);
     }
-    terminal.wait_for_text("exercise 1/2");
+    terminal.wait_for_text("0/2 steps done");
     terminal.send("i");
     let screen = terminal.wait_for_text("Then start it.");
     assert!(

@@ -205,7 +205,7 @@ fn watch_mode_moves_on_to_the_learners_version() {
     let terminal =
         crate::support::pty::Terminal::spawn(&project.workspace(), &["watch", "package"]);
     terminal.wait_for_text("package/python/tool.txt");
-    terminal.send("n");
+    terminal.send("nn");
     terminal.wait_for_text("config/any/tool.txt");
 }
 

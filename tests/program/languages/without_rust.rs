@@ -334,7 +334,7 @@ fn a_bare_list_on_a_terminal_shows_the_roadmap_by_week() {
         "Week 1: Adding",
         "[chapter] Hashing",
         "both",
-        "0 of 2 steps done",
+        "0/2 steps done",
     ];
     let positions = texts.map(|text| screen.find(text));
     assert!(positions[0].is_some() && positions.is_sorted(), "{screen}");
@@ -358,7 +358,7 @@ fn watch_mode_offers_a_chapter_in_the_place_of_its_exercises() {
     terminal.send("l");
     let list = terminal.wait_for_text(": Adding");
     assert!(
-        list.contains("0 of 2 steps done") && !list.contains("rust_only"),
+        list.contains("0/2 steps done") && !list.contains("rust_only"),
         "{list}"
     );
     terminal.send("/rust_only");
@@ -404,7 +404,9 @@ fn an_optional_exercise_leads_back_to_the_first_pending_one() {
     let terminal = Terminal::run(&project.workspace(), watch);
     terminal.wait_for_text("n to return to your roadmap");
     terminal.send("n");
-    terminal.wait_for_text("exercise 2/2");
+    terminal.wait_for("the pending exercise", |text| {
+        text.contains("q quit") && !text.contains("· rust_only") && !text.contains("· both")
+    });
 }
 
 #[test]

@@ -163,7 +163,7 @@ fn watch_mode_does_not_treat_an_ignored_file_as_a_save() {
     let project = TestProject::with_script_project();
     write(&project.own(".gitignore"), "*.out\n");
     let terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
-    terminal.wait_for_text("This is stage 1 of 3");
+    terminal.wait_for_text("stage 1/3");
     // If this counted, every run would cancel itself.
     write(
         &project.own("main.sh"),

@@ -260,14 +260,14 @@ fn one_key_skips_ahead_to_the_next_block_and_another_goes_back() {
     terminal.send("j");
     terminal.wait_for_text("(y/n)");
     terminal.send("y");
-    terminal.wait_for("the shorter roadmap", |text| {
-        text.contains("now has the starting code") && text.contains("0/3 steps done")
+    terminal.wait_for("the skipped stage", |text| {
+        text.contains("now has the starting code") && text.contains("0/4 steps done, 1 skipped")
     });
     assert_eq!(project.read_own("main.sh"), script("one"));
     assert_has(&project.succeed(&["progress"]), "Week 2 of 2");
     terminal.send("u");
     terminal.wait_for("the stage that was left", |text| {
-        text.contains("The title of one") && text.contains("0/4 steps done")
+        text.contains("The title of one") && !text.contains("1 skipped")
     });
     assert_eq!(project.read_own("main.sh"), script("mine"));
 }

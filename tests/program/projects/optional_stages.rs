@@ -38,7 +38,7 @@ fn a_finished_project_stays_finished_when_it_gains_an_optional_stage() {
     assert_eq!(reports(), before);
     assert_has(
         &project.succeed(&["list", "project=counter"]),
-        "3 of 3 steps done. Not counted: 1 optional stage.",
+        "3/3 steps done. Not counted: 1 optional stage.",
     );
     project.succeed(&["check", "project=counter"]);
     project.fail(1, &["check", "extra"]);
@@ -46,7 +46,7 @@ fn a_finished_project_stays_finished_when_it_gains_an_optional_stage() {
     pass(&project, "extra", "one two three extra");
     assert_has(
         &project.succeed(&["list", "project=counter"]),
-        "4 of 4 steps done",
+        "3/3 steps done",
     );
 }
 

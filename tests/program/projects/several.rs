@@ -143,7 +143,7 @@ fn tab_puts_the_current_project_first_and_the_flag_still_means_the_main_one() {
     terminal.wait_for_text("Press Tab to continue this project with pong");
     terminal.send("\t");
     terminal.wait_for_text("The echo project now comes first");
-    terminal.wait_for_text("This is stage 2 of 2");
+    terminal.wait_for_text("· pong");
     let roadmap = project.json(&["roadmap"]).1;
     assert_eq!(roadmap["first_project"], "echo");
     assert_eq!(roadmap["project_first"], false);
@@ -152,12 +152,12 @@ fn tab_puts_the_current_project_first_and_the_flag_still_means_the_main_one() {
     terminal.send("\t");
     terminal.wait_for_text("· plain");
     terminal.send("\t");
-    terminal.wait_for_text("This is stage 2 of 2");
+    terminal.wait_for_text("· pong");
 
     let roadmap = project.json(&["roadmap", "--project-first"]).1;
     assert_eq!(roadmap["first_project"], "counter");
     assert_eq!(roadmap["project_first"], true);
-    terminal.wait_for_text("This is stage 1 of 3");
+    terminal.wait_for_text("stage 1/3");
     let roadmap = project.json(&["roadmap", "--no-project-first"]).1;
     assert_eq!(roadmap["first_project"], Value::Null);
 }

@@ -27,7 +27,7 @@ fn gated(names: &str, stage: &str, gate: &std::path::Path) -> String {
 fn watch_mode_follows_a_project_from_stage_to_stage() {
     let project = TestProject::with_script_project();
     let terminal = start(&project, &["watch"]);
-    terminal.wait_for_text("This is stage 1 of 3");
+    terminal.wait_for_text("stage 1/3");
     terminal.wait_for_text("Mention one.");
     terminal.send("i");
     terminal.wait_for_text("Instructions for one");
@@ -49,7 +49,7 @@ fn watch_mode_follows_a_project_from_stage_to_stage() {
     terminal.send("q");
     terminal.wait_for_text("Next: two");
     terminal.send("\r");
-    terminal.wait_for_text("Not started. This is stage 2 of 3");
+    terminal.wait_for_text("stage 2/3");
 
     // The stage's own result appears while the first stage's test is still blocked on a pipe.
     let gate = project.path().join("gate");
@@ -95,7 +95,7 @@ fn one_key_puts_the_project_first_until_it_is_pressed_again() {
     terminal.wait_for_text("2/4 steps done");
     assert!(project.is_done("one"));
     terminal.send("\t");
-    terminal.wait_for_text("This is stage 3 of 3");
+    terminal.wait_for_text("stage 3/3");
     terminal.send("q");
     terminal.wait_for_exit();
 
@@ -108,7 +108,7 @@ fn one_key_puts_the_project_first_until_it_is_pressed_again() {
 
     let (_, roadmap) = project.json(&["roadmap", "--project-first"]);
     assert_eq!(roadmap["blocks"][0]["exercises"][2], "plain");
-    terminal.wait_for_text("This is stage 3 of 3");
+    terminal.wait_for_text("stage 3/3");
 }
 
 #[test]

@@ -147,7 +147,7 @@ fn watch_mode_from_the_first_screen_to_a_pass() {
     learner.save_add("a.abs_diff(b)");
     assert_screen("watch_failure", &settled_screen(&watch, "Likely cause"));
     learner.save_add("a + b");
-    assert_screen("watch_pass", &settled_screen(&watch, "1/6 steps done"));
+    assert_screen("watch_pass", &settled_screen(&watch, "1/7 steps done"));
     watch.send("?");
     // While the next exercise is being judged, the title says so in parentheses.
     watch.wait_for_text("Keys  ");

@@ -132,7 +132,7 @@ fn the_warm_up_is_opt_in_and_can_be_added_or_dropped() {
     let total = || project.json(&["progress"]).1["total"].clone();
     assert_eq!((current(&project), total()), (json!("first"), json!(4)));
     project.stdout_of(&["roadmap", "--warm-up"]);
-    assert_eq!((current(&project), total()), (json!("hello"), json!(5)));
+    assert_eq!((current(&project), total()), (json!("hello"), json!(4)));
     project.stdout_of(&["roadmap", "--no-warm-up"]);
     assert_eq!((current(&project), total()), (json!("first"), json!(4)));
     assert_eq!(current(&workspace(&["--warm-up"])), "hello");
@@ -369,7 +369,7 @@ fn watch_mode_follows_the_plan() {
     create_plan(&project);
     let mut terminal = Terminal::run(&project.workspace(), project.command(&["watch"]));
     let screen = terminal.wait_for_text("2 left today");
-    assert!(screen.contains("exercise 1/2"), "{screen}");
+    assert!(screen.contains("0/2 steps done"), "{screen}");
     terminal.send("q");
     assert_eq!(terminal.wait_for_exit().code(), Some(0));
 }

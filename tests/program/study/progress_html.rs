@@ -18,7 +18,7 @@ const results = {
   overflow: document.documentElement.scrollWidth - document.documentElement.clientWidth,
   language: document.documentElement.lang,
   headings: [...document.querySelectorAll("h1, h2, h3")].map(heading => heading.tagName + " " + heading.textContent),
-  unnamed: [...document.querySelectorAll("progress, section, [role=region]")]
+  unnamed: [...document.querySelectorAll("[role=img], section, [role=region]")]
     .filter(element => !element.ariaLabel && !document.getElementById(element.getAttribute("aria-labelledby"))).length,
   cells: document.querySelectorAll(".heat td[title]").length,
   worked: document.querySelectorAll(".heat td:not(.h0)[title]").length,

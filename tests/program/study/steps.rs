@@ -42,10 +42,13 @@ fn skipping_an_exercise_keeps_its_passed_parts() {
     project.fail(1, &["run", "long"]);
     project.succeed(&["skip", "long"]);
 
-    assert_has(&project.stdout_of(&["progress"]), "2/2 steps done");
-    assert_has(&project.stdout_of(&["list"]), "2 of 2 steps done");
+    assert_has(
+        &project.stdout_of(&["progress"]),
+        "2/3 steps done, 1 skipped",
+    );
+    assert_has(&project.stdout_of(&["list"]), "2/3 steps done, 1 skipped");
     assert_has_all(
         &index(&project),
-        &["2 of 2 steps done", "2/3 parts, skipped"],
+        &["2/3 steps done, 1 skipped", "2/3 parts, skipped"],
     );
 }

@@ -125,7 +125,7 @@ fn merely_looking_changes_no_tracked_file() {
     terminal.wait_for_text("Passed");
     terminal.send("n");
     terminal.wait_for_text("two.rs");
-    terminal.send("n");
+    terminal.send("nn");
     terminal.wait_for_text("three.rs");
     terminal.send("q");
     terminal.wait_for_exit();

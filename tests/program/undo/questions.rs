@@ -62,7 +62,7 @@ fn a_reset_from_the_list_names_the_other_stage_and_keeps_its_result_in_one_row()
     watch.send("y");
     let result = "Reset one, and removed your work on two. Press u to undo.";
     let screen = watch.wait_for("the result at the first stage", |screen| {
-        screen.contains(result) && screen.contains("stage 1 of")
+        screen.contains(result) && screen.contains("stage 1/")
     });
     assert!(screen.contains("q quit"), "{screen}");
     assert!(!screen.contains("attempts"), "{screen}");

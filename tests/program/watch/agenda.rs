@@ -78,7 +78,7 @@ fn due_reviews_are_mentioned_on_return_after_a_chapter_and_on_quitting() {
     );
     project.solve("second");
     watch.wait_for("the reminder and its key", |text| {
-        text.contains("Due today: 1 review.") && text.contains("w today")
+        text.contains("Due today: 1 review.") && text.contains("w week")
     });
     watch.send("q");
     watch.wait_for_text("Run the same command to continue.");
@@ -132,14 +132,39 @@ fn skipping_in_another_terminal_changes_the_list() {
     project.init(&[]);
     let watch = watch(&project, &[]);
     watch.wait_for_text("Not started");
-    watch.send("n");
+    watch.send("nn");
     crate::support::pty::eventually("the second exercise", || {
         project.json(&["progress"]).1["current"] == "second"
     });
     project.run(&["skip", "early"]);
     watch.wait_for("the exercise that is left", |text| {
-        text.contains("· third") && text.contains("0/1 steps done")
+        text.contains("· third") && text.contains("0/3 steps done, 2 skipped")
     });
+}
+
+#[test]
+fn an_exercise_is_skipped_from_watch_mode_and_the_list_and_brought_back() {
+    let project = course();
+    project.init(&[]);
+    let watch = watch(&project, &[]);
+    watch.wait_for_text("Not started");
+
+    watch.send("ns");
+    watch.wait_for("the next exercise", |text| {
+        text.contains("· second") && text.contains("0/3 steps done, 1 skipped")
+    });
+    watch.send("u");
+    watch.wait_for("the first exercise", |text| {
+        text.contains("· first") && !text.contains("1 skipped")
+    });
+
+    watch.send("ljs");
+    watch.wait_for("the skipped row", |text| {
+        text.contains("─ second") && text.contains("s unskip")
+    });
+    assert_eq!(project.json(&["skip"]).1["skipped"][0], "second");
+    watch.send("s");
+    watch.wait_for_text("second is no longer skipped.");
 }
 
 #[test]
@@ -166,12 +191,12 @@ fn the_search_covers_the_whole_course() {
     watch.wait_for_text("0 found, and 1 elsewhere in the course");
     watch.send("\r");
     watch.wait_for("the exercise", |text| {
-        text.contains("exercise (extra)") && text.contains("0/2 steps done")
+        text.contains("optional ·") && text.contains("0/2 steps done")
     });
 }
 
 #[test]
-fn the_flashcards_and_a_mock_interview_return_to_watch_mode() {
+fn the_flashcards_return_to_watch_mode() {
     let project = workspace_after_a_break("first");
     let mut watch = watch(&project, &["watch", "second"]);
     watch.wait_for_text("1 review for today");
@@ -191,15 +216,6 @@ fn the_flashcards_and_a_mock_interview_return_to_watch_mode() {
         });
     };
     come_back(&watch, "You rated 1 card");
-    watch.send("m");
-    watch.wait_for_text("Start a mock coding interview?");
-    watch.send("y");
-    watch.wait_for_text("Mock interview");
-    watch.send("qy");
-    come_back(&watch, " solved in ");
-    let progress = stdout(&project.run(&["progress", "--all"]));
-    let (_, mocks) = progress.split_once("Mock interviews\n").unwrap();
-    assert!(mocks.contains("  coding  0 of "), "{progress}");
     watch.send("q");
     assert_eq!(watch.wait_for_exit().code(), Some(0));
     watch.assert_restored();
@@ -221,9 +237,10 @@ fn one_key_begins_the_next_task_of_the_plan() {
     }
     // The roadmap has another total.
     assert!(!stdout(&project.run(&["progress"])).contains("0/2"));
-    assert!(stdout(&project.run(&["progress", "--all"])).contains("0/2"));
     watch.send("b");
-    watch.wait_for_text("exercise 1/3");
+    watch.wait_for("the plan's first task", |text| {
+        text.contains("q quit") && !text.contains("· third")
+    });
 }
 
 #[test]
@@ -276,7 +293,7 @@ fn an_empty_sequence_offers_the_exercises_as_extras() {
     let project = TestProject::with_two_exercises();
     project.succeed(&["skip", "first", "second"]);
     let watch = Terminal::spawn(&project.workspace(), &[]);
-    watch.wait_for_text("(extra)");
+    watch.wait_for_text("skipped ·");
     watch.send("l");
     watch.wait_for_text("The title of second");
 }

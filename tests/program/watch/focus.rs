@@ -63,7 +63,7 @@ fn saving_an_exercise_outside_the_roadmap_offers_to_switch() {
     watch.wait_for_text("1 of 2 tests failed");
     project.save("second", "pub fn answer() -> u32 { 7 }");
     let screen = watch.wait_for_text("second has changed");
-    assert!(screen.contains("exercise 1/1"), "{screen}");
+    assert!(screen.contains("· first"), "{screen}");
     watch.send("g");
     let screen = watch.wait_for_text("2 of 2 tests failed");
     assert!(screen.contains("The title of second"), "{screen}");

@@ -156,7 +156,7 @@ fn resizing_to_any_size_does_not_crash() {
         watch.resize(width, height);
     }
     watch.wait_for("a full redraw", |text| {
-        text.contains("Not started") && text.contains("exercise 1/3") && text.contains("q quit")
+        text.contains("Not started") && text.contains("· one") && text.contains("q quit")
     });
 }
 
@@ -220,7 +220,7 @@ fn a_shell_can_suspend_and_resume_watch_mode() {
     shell.send("h");
     shell.wait_for_text("It is less than four.");
     shell.send("q");
-    shell.wait_for_text("0 of 3 steps done");
+    shell.wait_for_text("0/3 steps done");
     shell.send("exit\n");
 }
 
@@ -312,7 +312,7 @@ fn the_editor_controls_the_terminal_while_it_runs() {
     watch.send("quit\n");
     watch.wait_for_text("got quit");
     watch.send("\n");
-    watch.wait_for_text("exercise 1/3");
+    watch.wait_for_text("· one");
     assert!(watch.is_raw());
 }
 
@@ -336,7 +336,7 @@ fn pressing_v_starts_a_due_review() {
     watch.wait_for_text("Review two from scratch?");
     watch.send("y");
     watch.wait_for_text("Reset two for review.");
-    watch.wait_for_text("exercise 2/3");
+    watch.wait_for_text("· two");
     watch.wait_for_text("Solve it again");
     assert_eq!(
         fs::read_to_string(workspace.file("two")).unwrap(),

@@ -15,7 +15,7 @@ fn the_keys_stay_in_place_while_the_tests_run() {
     watch.wait_for("the keys below a running test", |text| {
         let keys = text.lines().nth(23).map(str::trim_end);
         text.contains("Testing")
-            && keys == Some("h hint  o open  n next  l list  x reset  ? help  q quit")
+            && keys == Some("h hint  o open  n next  l list  w week  x reset  ? help  q quit")
     });
 }
 

@@ -18,20 +18,20 @@ fn pasted_text_is_ignored_but_quick_keys_are_not() {
     ] {
         watch.send(text);
         let screen = watch.wait_for_text(IGNORED);
-        assert!(screen.contains("exercise 1/3"), "{screen}");
+        assert!(screen.contains("· one"), "{screen}");
         watch.send("\r");
         watch.wait_for("the notice to go", |text| !text.contains(IGNORED));
     }
-    watch.send("nph");
+    watch.send("nngh");
     watch.wait_for_text("Hint 1 of 2");
     watch.send("ljjjjj\r");
-    watch.wait_for_text("exercise 3/3");
+    watch.wait_for_text("· three");
 
     // A search takes one line.
     watch.send("l/");
     watch.wait_for_text("The number two");
     watch.send("\x1b[200~two\rquit\x1b[201~");
-    watch.wait_for_text("exercise 2/3");
+    watch.wait_for_text("· two");
     watch.send("h");
     watch.wait_for_text("Hint 1 of 2");
     watch.send("q");

@@ -166,9 +166,13 @@ impl<'a> Listing<'a> {
             Mark::Passed
         } else if is_current {
             Mark::Current
-        } else if unfinished.is_some() && stdout().is_terminal() {
+        } else if !stdout().is_terminal() {
             // Scripts find the pending exercises by their mark.
+            Mark::Pending
+        } else if unfinished.is_some() {
             Mark::Started
+        } else if is_skipped(progress, exercise) {
+            Mark::Skipped
         } else {
             Mark::Pending
         };

@@ -6,7 +6,7 @@ use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, Language, Level};
 use backlings_judge::needs::missing_software;
 use backlings_study::plan::rank;
-use backlings_study::{Completion, Optional, is_skipped, roadmap_exercises, today, why_optional};
+use backlings_study::{Completion, Optional, today, why_optional};
 use backlings_ui::{Style, Tone, output};
 
 use super::{Learner, Listing, MISSING_SERVER, MOCK_INTERVIEW};
@@ -53,17 +53,12 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
     let learner = listing.learner;
     let progress = learner.progress;
 
-    // The warm-up only counts for a learner who chose it.
-    let roadmap = roadmap_exercises(learner.course, progress);
     let (warm_up, counted): (Vec<&Exercise>, Vec<&Exercise>) =
         selected.iter().partition(|exercise| {
-            learner.course.is_warm_up(exercise)
-                && why_optional(progress, exercise).is_none()
-                && !roadmap.iter().any(|it| it.name == exercise.name)
+            learner.course.is_warm_up(exercise) && why_optional(progress, exercise).is_none()
         });
 
-    let Completion { done, total } = Completion::of_steps(progress, counted);
-    let mut summary = format!("{done} of {} done", count(total, "step"));
+    let mut summary = Completion::of(progress, counted).to_string();
     let is_selected = |name: &str| selected.iter().any(|it| it.name == name);
     let started = learner
         .unfinished
@@ -83,15 +78,8 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
     };
     let mut required = selected.to_vec();
     required.retain(|exercise| why_optional(progress, exercise).is_none());
-    let skipped = required
-        .iter()
-        .filter(|it| is_skipped(progress, it))
-        .count();
 
     let mut left_out = Vec::new();
-    if skipped > 0 {
-        left_out.push(count(skipped, "skipped exercise"));
-    }
     if !warm_up.is_empty() {
         left_out.push(count(warm_up.len(), "warm-up exercise"));
     }

@@ -7,7 +7,7 @@ use backlings_course::{Exercise, Filter};
 use backlings_judge::needs::missing_software;
 use backlings_study::outline::{Content, Entry, Unit, outline};
 use backlings_study::reading::steps;
-use backlings_study::{Completion, Sequence, offered_roadmaps, roadmap_exercises, today};
+use backlings_study::{Sequence, offered_roadmaps, roadmap_exercises, today};
 use backlings_ui::{agenda, output};
 
 use super::search::summary;
@@ -15,7 +15,7 @@ use super::{Learner, Listing, MISSING_SERVER, MOCK_INTERVIEW, Portion};
 
 const OUTSIDE: &str = "Outside your roadmap";
 
-/// Lists the roadmap, and the unfinished work outside it. Returns `None` if the roadmap has no weeks.
+/// Lists the roadmap, and whatever the learner has passed, skipped or started outside it. Returns `None` if the roadmap has no weeks.
 pub(super) fn by_week(learner: &Learner<'_>) -> Option<Vec<String>> {
     let course = learner.course;
     let progress = learner.progress;
@@ -47,15 +47,15 @@ pub(super) fn by_week(learner: &Learner<'_>) -> Option<Vec<String>> {
         Content::Step(exercise, _) => !mock_problems.contains(&exercise.name),
     });
 
-    let started_elsewhere: Vec<_> = learner
-        .unfinished
-        .iter()
-        .filter(|unfinished| !unfinished.is_on_roadmap)
-        .filter_map(|unfinished| course.exercise(&unfinished.name))
-        .filter(|exercise| !mock_problems.contains(&exercise.name))
-        .collect();
-    for exercise in started_elsewhere {
-        listing.exercise(OUTSIDE, exercise);
+    let roadmap = roadmap_exercises(course, progress);
+    for exercise in course.exercises() {
+        let name = &exercise.name;
+        let is_started = learner.unfinished.iter().any(|it| it.name == *name);
+        let is_touched = is_started || progress.is_done(name) || progress.is_skipped(name);
+        let is_listed = mock_problems.contains(name) || roadmap.iter().any(|it| it.name == *name);
+        if is_touched && !is_listed {
+            listing.exercise(OUTSIDE, exercise);
+        }
     }
 
     let mut lines = listing.lines();
@@ -152,10 +152,10 @@ fn notes(listing: &Listing<'_>, has_reading: bool) -> Vec<String> {
     let course = learner.course;
     let progress = learner.progress;
 
-    let Completion { done, total } = Sequence::of_roadmap(course, progress).completion();
+    let steps = Sequence::of_roadmap(course, progress).completion();
     let current = listing.current.map(|name| format!(" You're on {name}."));
     let mut notes = vec![format!(
-        "The {} roadmap: {done} of {total} steps done.{}",
+        "The {} roadmap: {steps}.{}",
         learner.roadmap,
         current.unwrap_or_default()
     )];

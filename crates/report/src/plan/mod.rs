@@ -10,7 +10,7 @@ use backlings_progress::{Activity, Adjustment, InterviewPlan, Task, TaskKind};
 use backlings_study::plan::{LeftOut, Reason, left_out};
 use backlings_study::problem_language;
 use backlings_study::reviews::{Reviews, reviewed_for};
-use backlings_study::{Completion, today};
+use backlings_study::{Completion, is_skipped, today};
 use backlings_workspace::{Context, planning};
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -181,8 +181,8 @@ impl<'a> Report<'a> {
             course,
             done: status.done(),
             total: status.total(),
-            exercises: Completion::of(progress, exercises()).total,
-            steps: Completion::of_steps(progress, exercises()),
+            exercises: exercises().filter(|it| !is_skipped(progress, it)).count(),
+            steps: Completion::of(progress, exercises()),
             adjustment: plan.adjustment.as_ref(),
             days,
             left_out: left_out

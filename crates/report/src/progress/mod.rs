@@ -1,6 +1,7 @@
 //! Gathers the description of the learner's progress that all output formats render.
 
 pub mod html;
+mod map;
 mod standing;
 pub mod text;
 mod today;
@@ -14,8 +15,7 @@ use backlings_study::interview::Mock;
 use backlings_study::outline::{Unit, outline};
 use backlings_study::skills::Skills;
 use backlings_study::unfinished::is_started;
-use backlings_study::week::next_exercises;
-use backlings_study::{Completion, Sequence, is_skipped, passed_parts, today};
+use backlings_study::{Sequence, counted_exercises, is_required, is_skipped, passed_parts, today};
 use backlings_workspace::interviews::{self, Mocks};
 use backlings_workspace::{Context, planning};
 use jiff::civil::Date;
@@ -28,27 +28,25 @@ use standing::StandingJson;
 const RECENT_PASSES: usize = 3;
 
 /// The number of completed exercises out of a total.
-#[derive(Clone, Copy, Serialize)]
-struct Tally {
+#[derive(Clone, Copy, Default, Serialize)]
+pub(crate) struct Tally {
     done: usize,
     skipped: usize,
     /// Includes the skipped exercises.
     total: usize,
-    /// The count for people to read.
-    #[serde(skip)]
-    shown: Completion,
 }
 
 impl Tally {
-    /// Counts some exercises of the learner's roadmap.
-    fn count<'a>(context: &Context, all: impl Iterator<Item = &'a Exercise> + Clone) -> Self {
+    /// Counts the required ones among some exercises.
+    pub(crate) fn count<'a>(context: &Context, all: impl Iterator<Item = &'a Exercise>) -> Self {
         let progress = context.store.progress();
-        Self {
-            done: all.clone().filter(|it| progress.is_done(&it.name)).count(),
-            skipped: all.clone().filter(|it| is_skipped(progress, it)).count(),
-            total: all.clone().count(),
-            shown: Completion::of_steps(progress, all),
+        let mut tally = Self::default();
+        for exercise in all.filter(|it| is_required(progress, it)) {
+            tally.done += usize::from(progress.is_done(&exercise.name));
+            tally.skipped += usize::from(is_skipped(progress, exercise));
+            tally.total += 1;
         }
+        tally
     }
 }
 
@@ -136,10 +134,6 @@ impl PlanJson {
             standing: status.to_string(),
         })
     }
-
-    fn title(&self) -> String {
-        format!("Interview plan, until {}", self.until.strftime("%B %-d"))
-    }
 }
 
 /// The progress report that all output formats render.
@@ -177,9 +171,6 @@ pub struct Progress<'a> {
     agenda: Agenda,
     #[serde(skip)]
     units: Vec<Unit<'a>>,
-    /// The name of the roadmap's next exercise.
-    #[serde(skip)]
-    next: Option<String>,
     /// The number of exercises that the learner has skipped, in any roadmap.
     skipped_by_learner: usize,
     /// The number of the roadmap's stages that they went past by taking starting code.
@@ -209,10 +200,12 @@ impl<'a> Progress<'a> {
         let progress = context.store.progress();
         let on_roadmap = backlings_study::roadmap_exercises(course, progress);
 
+        let counted = counted_exercises(course, progress, &progress.roadmap);
+
         let current = context.current().map(|exercise| exercise.name.as_str());
 
         let tally_where = |keep: &dyn Fn(&Exercise) -> bool| {
-            Tally::count(context, on_roadmap.iter().copied().filter(|it| keep(it)))
+            Tally::count(context, counted.iter().copied().filter(|it| keep(it)))
         };
         let topics = course.topics().iter().map(|topic| TopicTally {
             topic: &topic.id,
@@ -245,9 +238,7 @@ impl<'a> Progress<'a> {
         let is_bypassed = |exercise: &&Exercise| progress.is_bypassed(&exercise.name);
         let is_skipped_by_hand =
             |exercise: &&Exercise| progress.is_skipped(&exercise.name) && !is_bypassed(exercise);
-        let not_skipped_by_hand = on_roadmap
-            .iter()
-            .filter(|it| !progress.is_skipped(&it.name));
+        let not_skipped_by_hand = counted.iter().filter(|it| !progress.is_skipped(&it.name));
 
         // Opening the workspace has already reported any problem with the records.
         let mut mocks = Mocks::of(context).all().unwrap_or_default();
@@ -263,11 +254,11 @@ impl<'a> Progress<'a> {
             is_project_only: backlings_study::first_project(course, progress).is_some()
                 && has_only_passed_stages,
             skipped_by_learner: course.exercises().iter().filter(is_skipped_by_hand).count(),
-            bypassed: on_roadmap.iter().copied().filter(is_bypassed).count(),
+            bypassed: counted.iter().copied().filter(is_bypassed).count(),
             without_server: not_skipped_by_hand
                 .filter(|it| is_skipped(progress, it))
                 .count(),
-            tally: Tally::count(context, on_roadmap.iter().copied()),
+            tally: Tally::count(context, counted.iter().copied()),
             course,
             current,
             roadmap: context.roadmap(),
@@ -296,25 +287,30 @@ impl<'a> Progress<'a> {
             is_current_done: current.is_some_and(|name| progress.is_done(name)),
             agenda,
             units: outline(course, progress),
-            next: next_exercises(course, progress).into_iter().next(),
             recent: recent_passes(context),
         })
     }
 
     /// Returns whether the learner follows a roadmap that is divided into weeks.
     fn has_weeks(&self) -> bool {
-        !self.blocks.is_empty() && !self.is_project_only
+        !self.blocks.is_empty() && !self.is_project_only && self.plan.is_none()
+    }
+
+    /// Names what the count of steps belongs to.
+    fn counted_title(&self) -> &str {
+        match self.plan {
+            Some(_) => "Interview plan",
+            None => self.title,
+        }
+    }
+
+    fn next_exercise(&self) -> Option<&str> {
+        self.agenda.week()?.next_exercise()
     }
 
     /// Returns the effort for the roadmap's exercises, and then for the others.
     fn efforts(&self) -> impl Iterator<Item = &EffortJson<'a>> {
         self.exercises.iter().chain(&self.other_exercises)
-    }
-
-    /// Returns the tallies by difficulty, from easy to hard.
-    fn levels(&self) -> impl Iterator<Item = (&'static str, Tally)> {
-        let levels = Difficulty::ALL.into_iter();
-        levels.map(|it| (it.name(), self.difficulty[it.name()]))
     }
 }
 

@@ -150,7 +150,7 @@ impl RecapJson {
             week: recap.week,
             steps_done: recap.steps.done,
             steps: recap.steps.total,
-            skipped: recap.skipped,
+            skipped: recap.skipped.len(),
             built: recap.built.clone(),
             headline: backlings_ui::recap::headline(recap),
         }

@@ -5,9 +5,8 @@ use backlings_base::text::{self, count, minutes};
 use backlings_course::standard_names;
 use backlings_study::agenda::{Agenda, Focus};
 use backlings_study::recap::Recap;
-use backlings_study::week::Week;
 use backlings_ui::layout::{Layout, Priority, list_in_rows, list_within, list_within_with};
-use backlings_ui::week::{View, next_step, reading_first};
+use backlings_ui::week::View;
 use backlings_ui::{Style, Tone, agenda as words, invocation, recap, skills};
 
 use super::Progress;
@@ -20,42 +19,18 @@ const LABEL_WIDTH: usize = 12;
 /// A learner who is this far behind is told how to move their schedule, even without a break.
 const FAR_BEHIND_MINUTES: u32 = 8 * 60;
 
-/// The priorities of the next steps, and of the weak subjects. Any further ones are low.
-const STEPS: [Priority; 3] = [Priority::Required, Priority::High, Priority::Medium];
-const SUBJECTS: [Priority; 3] = [Priority::Required, Priority::High, Priority::High];
-
-/// How much of what comes next is listed.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Steps {
-    /// Only the next step, below a map that shows the rest.
-    Next,
-    Upcoming,
-}
+/// The priorities of the weak subjects.
+const SUBJECTS: [Priority; 3] = [Priority::Required, Priority::Medium, Priority::Low];
 
 /// Renders as much as fits in `rows`. The unfinished exercises get the rows that nothing as important
 /// needs, and the `statistics` come last.
-pub(super) fn lines(
-    progress: &Progress<'_>,
-    steps: Steps,
-    statistics: &str,
-    rows: usize,
-) -> Vec<String> {
-    let used_rows = layout(progress, steps, statistics, 1).height(Priority::High);
+pub(super) fn lines(progress: &Progress<'_>, statistics: &str, rows: usize) -> Vec<String> {
+    let used_rows = layout(progress, statistics, 1).height(Priority::High);
     let unfinished_rows = 1 + rows.saturating_sub(used_rows);
-    layout(progress, steps, statistics, unfinished_rows).fit(rows)
+    layout(progress, statistics, unfinished_rows).fit(rows)
 }
 
-/// Returns the number of rows that [`lines`] takes however few it is given.
-pub(super) fn min_rows(progress: &Progress<'_>, steps: Steps) -> usize {
-    layout(progress, steps, "", 1).height(Priority::Required)
-}
-
-fn layout(
-    progress: &Progress<'_>,
-    steps: Steps,
-    statistics: &str,
-    unfinished_rows: usize,
-) -> Layout {
+fn layout(progress: &Progress<'_>, statistics: &str, unfinished_rows: usize) -> Layout {
     let agenda = &progress.agenda;
     let Page { width, style, .. } = Page::new();
     let mut today = Today {
@@ -63,9 +38,7 @@ fn layout(
         width,
         style,
     };
-    if steps == Steps::Next {
-        today.layout.gap();
-    }
+    today.layout.gap();
 
     // The week's chapters would reveal the pattern of the interview's problem.
     if progress.is_interviewing {
@@ -80,10 +53,6 @@ fn layout(
             next_roadmap,
             ..
         } => today.add_finish(recap, next_roadmap.as_deref()),
-        Focus::Week(week) if steps == Steps::Next => {
-            today.add_week(agenda, &view);
-            today.add_next_step(agenda, week);
-        }
         Focus::Week(_) | Focus::Interview { .. } => {
             today.add_week(agenda, &view);
             today.add_upcoming_steps(&view);
@@ -99,14 +68,13 @@ fn layout(
         let names = list_within(&view.untouched, ", ", today.room());
         today.add_line(Priority::High, "Not started", &names);
     }
+    today.add_skipped(progress);
     today.add_weak_subjects(&progress.details.weak_subjects);
 
     if !statistics.is_empty() {
         today.add(Priority::Medium, "So far", statistics);
     }
-    if steps == Steps::Next
-        && let Some(skills) = &progress.skills
-    {
+    if let Some(skills) = &progress.skills {
         let summary = skills::summary(skills, width, &style);
         today.layout.add(Priority::Medium, summary);
     }
@@ -120,7 +88,7 @@ fn is_on_detour(progress: &Progress<'_>) -> bool {
         return false;
     };
 
-    let is_next = progress.next.as_deref() == Some(current);
+    let is_next = progress.next_exercise() == Some(current);
     let is_in_review = agenda.reviews_begun.iter().any(|it| it.name == current);
     let is_named = is_next || is_in_review || agenda.is_started(current);
     !is_named && !progress.is_current_done
@@ -178,32 +146,24 @@ impl Today {
             self.add_paragraph(Priority::High, Tone::Info, &welcome);
         }
 
-        if let Focus::Week(week) = &agenda.focus
+        if let Some(week) = agenda.week()
             && let Some(previous) = &week.previous
         {
             self.add_line(Priority::Medium, "Last week", &recap::headline(previous));
-            if !previous.built.is_empty() {
-                let built = list_built(&previous.built, self.room());
-                self.add_line(Priority::Medium, "You built", &built);
-            }
-        }
-    }
-
-    fn add_next_step(&mut self, agenda: &Agenda, week: &Week) {
-        if let Some(line) = reading_first(week, self.room(), &self.style) {
-            self.add_line(Priority::High, "Read first", &line);
-        }
-        if let Some(line) = next_step(week, agenda, self.room(), &self.style) {
-            self.add_line(Priority::Required, "Next step", &line);
         }
     }
 
     fn add_upcoming_steps(&mut self, view: &View) {
         // Some of these belong to later days, so each line says when it is due.
-        for (index, line) in view.item_lines(self.room(), &self.style).iter().enumerate() {
-            let label = if index == 0 { "Next steps" } else { "" };
-            let priority = STEPS.get(index).copied().unwrap_or(Priority::Low);
-            self.add_line(priority, label, line);
+        let lines = view.item_lines(self.room(), &self.style);
+        for (index, (priority, line)) in lines.into_iter().enumerate() {
+            // The chapters before the first step may be left out, so that step has the label.
+            let label = match priority {
+                Priority::Required => "Next step",
+                Priority::High if index == 0 => "Read first",
+                _ => "",
+            };
+            self.add_line(priority, label, &line);
         }
     }
 
@@ -254,6 +214,15 @@ impl Today {
         for (index, line) in lines.iter().enumerate() {
             let label = if index == 0 { "Unfinished" } else { "" };
             self.add_line(Priority::Required, label, line);
+        }
+    }
+
+    /// Explains the skipped steps that the learner didn't choose.
+    fn add_skipped(&mut self, progress: &Progress<'_>) {
+        if progress.plan.is_none() && progress.without_server > 0 {
+            let exercises = count(progress.without_server, "exercise");
+            let reason = format!("{exercises} until you install a server or a tool");
+            self.add(Priority::Medium, "Skipping", &reason);
         }
     }
 

@@ -10,7 +10,7 @@ use backlings_progress::FirstProject;
 use backlings_study::outline::theme;
 use backlings_study::reading::{self, BlockSteps, Step};
 use backlings_study::{
-    Completion, Optional, Schedule, ScheduledBlock, is_optional, is_skipped, today, why_optional,
+    Optional, Schedule, ScheduledBlock, counted_exercises, is_optional, today, why_optional,
 };
 use backlings_workspace::{Context, planning};
 use jiff::civil::Date;
@@ -18,6 +18,7 @@ use serde::Serialize;
 
 use super::checklist::ItemJson;
 use super::language::count_rust;
+use super::progress::Tally;
 
 /// The `phase` value in the JSON output for the block that runs throughout the roadmap.
 const ONGOING_PHASE: &str = "Beside all weeks";
@@ -38,12 +39,8 @@ struct BlockJson<'a> {
     topics: Vec<TopicJson<'a>>,
     focus: &'a [String],
     practice: Vec<ItemJson<'a>>,
-    done: usize,
-    skipped: usize,
-    total: usize,
-    /// The count for people to read.
-    #[serde(skip)]
-    steps: Completion,
+    #[serde(flatten)]
+    tally: Tally,
     minutes: u32,
     /// The time for all of the block's chapters, which `minutes` doesn't include.
     reading_minutes: u32,
@@ -94,9 +91,8 @@ pub struct RoadmapJson<'a> {
     goal: &'a str,
     readiness: &'a str,
     chosen: bool,
-    done: usize,
-    skipped: usize,
-    total: usize,
+    #[serde(flatten)]
+    tally: Tally,
     /// The languages that the learner accepts, in order.
     languages: Vec<Language>,
     /// The number of exercises in which the learner writes Rust.
@@ -159,14 +155,15 @@ impl<'a> RoadmapJson<'a> {
             goal: roadmap.map_or("", |roadmap| &roadmap.goal),
             readiness: roadmap.map_or("", |roadmap| &roadmap.readiness),
             chosen: is_chosen,
-            done: blocks.iter().map(|block| block.done).sum(),
-            skipped: blocks.iter().map(|block| block.skipped).sum(),
+            tally: Tally::count(
+                context,
+                counted_exercises(course, progress, name).into_iter(),
+            ),
             languages: progress.languages.accepted().to_vec(),
             in_rust: count_rust(required.iter().filter_map(|it| course.exercise(it))),
             warm_up: progress.warm_up,
             project_first: progress.first_project == Some(FirstProject::Main),
             first_project: backlings_study::first_project(course, progress),
-            total: blocks.iter().map(|block| block.total).sum(),
             standing: standing.map(|standing| standing.to_string()),
             blocks,
             optional: optional_topics(context, name),
@@ -272,16 +269,7 @@ fn block<'a>(
         topics: block_topics(context, name, entry.block),
         focus: entry.block.map_or(&[], |block| &block.focus),
         practice: goals.map(|it| ItemJson::new(context, it)).collect(),
-        done: exercises
-            .iter()
-            .filter(|it| context.status(it) == Status::Done)
-            .count(),
-        skipped: exercises
-            .iter()
-            .filter(|it| is_skipped(progress, it))
-            .count(),
-        total: exercises.len(),
-        steps: Completion::of_steps(progress, exercises.iter().copied()),
+        tally: Tally::count(context, exercises.iter().copied()),
         minutes: exercises.iter().map(|it| it.minutes).sum(),
         exercises: exercises.iter().map(|it| it.name.as_str()).collect(),
         reading_minutes,

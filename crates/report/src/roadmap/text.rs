@@ -1,17 +1,12 @@
 //! Renders a roadmap as text.
 
 use backlings_base::logging::LogError;
-use backlings_base::text::first_few;
 use backlings_course::{Course, PlanGuide, Roadmap, standard_names};
 use backlings_judge::needs::missing_software;
 use backlings_study::labs::SkippedLabs;
-use backlings_study::outline::outline;
 use backlings_study::plan::example_command;
 use backlings_study::servers::Waiting;
-use backlings_study::week::next_exercises;
-use backlings_study::{
-    Completion, LearnerSpeed, is_skipped, offered_exercises, roadmap_order, today,
-};
+use backlings_study::{Completion, LearnerSpeed, counted_exercises, is_skipped, today};
 use backlings_ui::{Mark, Tone, agenda};
 use backlings_workspace::{Context, planning};
 use jiff::civil::Date;
@@ -20,13 +15,12 @@ use super::{BlockJson, ONGOING_PHASE, RoadmapJson};
 use crate::language::roadmap_note;
 use crate::page::Page;
 use crate::plan::text::time_difference;
-use crate::weeks;
 
 /// A practice goal with more exercises than this only shows their number.
 const MAX_NAMED: usize = 7;
 
-/// Renders an overview of the weeks, which ends with the learner's current block. `all` renders
-/// every block instead, and the suggestions for extra work.
+/// Renders the roadmap's purpose and schedule, and how to change them. `all` adds every block, and the
+/// suggestions for extra work.
 pub fn lines(
     context: &Context,
     roadmap: &RoadmapJson<'_>,
@@ -35,10 +29,22 @@ pub fn lines(
 ) -> Vec<String> {
     let mut page = Page::new();
     add_introduction(&mut page, context, roadmap);
-    if all || roadmap.blocks.iter().all(|it| it.weeks.is_empty()) {
+    if all {
         add_details(&mut page, context, roadmap);
-    } else {
-        add_overview(&mut page, context, roadmap);
+    }
+    page.blank();
+    add_choices(&mut page, context, roadmap);
+    if !all {
+        let footer = if roadmap.chosen {
+            "`backlings progress` shows your weeks, and `backlings roadmap --all` describes them."
+                .into()
+        } else {
+            format!(
+                "`backlings roadmap {} --show --all` describes its weeks.",
+                roadmap.name
+            )
+        };
+        page.painted(Tone::Dim, &footer, "");
     }
     if let Some(confirmation) = confirmation {
         page.heading(&confirmation);
@@ -64,22 +70,9 @@ fn add_introduction(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_
         page.wrapped(&note, "  continues: ", "    ");
     }
 
-    let exercises = if roadmap.chosen {
-        roadmap_order(course, progress)
-    } else {
-        offered_exercises(course, progress, roadmap.name)
-    };
-    page.total("  ", Completion::of_steps(progress, exercises));
+    let steps = Completion::of(progress, counted_exercises(course, progress, roadmap.name));
+    page.paragraph(&steps.to_string());
 
-    let skipped = roadmap
-        .blocks
-        .iter()
-        .flat_map(|block| &block.exercises)
-        .filter(|name| progress.is_skipped(name))
-        .count();
-    if skipped > 0 {
-        page.paragraph(&format!("{skipped} skipped in this roadmap"));
-    }
     for note in notes(context, roadmap) {
         page.paragraph(&note);
     }
@@ -124,63 +117,6 @@ fn add_settings(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     }
 }
 
-/// Adds a line for each block, and the goals of the one that the learner is in.
-fn add_overview(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
-    let name = roadmap.name;
-    let mut progress = context.store.progress().clone();
-    progress.set_roadmap(name);
-    let units = outline(&context.course, &progress);
-    let next_names = next_exercises(&context.course, &progress);
-    let next = if roadmap.chosen {
-        next_names.first().map(String::as_str)
-    } else {
-        None
-    };
-    page.blank();
-    weeks::add(page, &units, next, usize::MAX);
-
-    // An exercise of the warm-up or of a project that comes first has no current block.
-    let is_in_weeks = |name: &str| {
-        units
-            .iter()
-            .any(|unit| unit.weeks.is_some() && unit.contains(name))
-    };
-    if let Some(next) = next
-        && is_in_weeks(next)
-        && let Some(block) = roadmap
-            .blocks
-            .iter()
-            .find(|it| it.exercises.contains(&next))
-    {
-        page.blank();
-        add_block_heading(page, block);
-        for goal in &block.practice {
-            page.lines.push(format!("    {}", goal.text(&page.style)));
-        }
-    }
-    if roadmap.chosen {
-        add_unfinished(page, context);
-    }
-
-    let footer = if roadmap.chosen {
-        "`backlings roadmap --all` has the details, and how to switch or schedule.".into()
-    } else {
-        format!("`backlings roadmap {name} --show --all` has the details.")
-    };
-    page.blank();
-    page.painted(Tone::Dim, &footer, "");
-}
-
-fn add_unfinished(page: &mut Page, context: &Context) {
-    // `backlings progress` reports an unreadable history.
-    let unfinished = planning::unfinished(context).unwrap_or_default();
-    let names: Vec<_> = unfinished.iter().map(agenda::unfinished).collect();
-    if !names.is_empty() {
-        page.blank();
-        page.wrapped(&first_few(&names), "  Unfinished: ", "    ");
-    }
-}
-
 fn add_details(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     let warm_up_language = backlings_study::warm_up_language(&context.course);
     if roadmap.chosen && context.store.progress().languages.accepts(warm_up_language) {
@@ -198,10 +134,7 @@ fn add_details(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
     }
 
     for topic in roadmap.optional.iter().filter(|topic| topic.total > 0) {
-        let done = topic.done;
-        let total = topic.total;
         page.heading(&format!("Optional: {}", topic.title));
-        page.bar("    ", Completion { done, total });
         let hint = format!("See them with `backlings list {}`.", topic.filter);
         page.painted(Tone::Dim, &hint, "    ");
         for project in &topic.projects {
@@ -210,13 +143,11 @@ fn add_details(page: &mut Page, context: &Context, roadmap: &RoadmapJson<'_>) {
         }
     }
 
-    page.blank();
     let guide = context.course.guide().log_error("reading the guide");
     if let Some(plan) = guide.and_then(|guide| guide.plan) {
-        add_interview_advice(page, context, roadmap, &plan);
         page.blank();
+        add_interview_advice(page, context, roadmap, &plan);
     }
-    add_choices(page, context, roadmap);
 }
 
 /// Says what the roadmap leaves out for this learner, and why.
@@ -265,30 +196,21 @@ fn project_offer(context: &Context, name: &str) -> Option<String> {
     Some(format!("{name}{comma}{about}: `{command}`"))
 }
 
-/// Shows the progress in the warm-up, or how to take it.
+/// Says how to take the warm-up or drop it, unless it is finished.
 fn add_warm_up(page: &mut Page, context: &Context) {
     let Some(topic) = context.course.warm_up() else {
         return;
     };
     let progress = context.store.progress();
 
-    let count: Completion = topic
-        .exercises
-        .iter()
-        .map(|name| progress.is_done(name))
-        .collect();
-    let is_finished = count.done == count.total;
+    let is_finished = topic.exercises.iter().all(|name| progress.is_done(name));
     let hint = match (progress.warm_up, is_finished) {
         (true, false) => "Drop the warm-up with `backlings roadmap --no-warm-up`.",
-        (true, true) => "",
         (false, false) => "Optional. Take it first with `backlings roadmap --warm-up`.",
-        (false, true) => return,
+        (_, true) => return,
     };
 
     page.heading(&topic.title);
-    if progress.warm_up {
-        page.bar("    ", count);
-    }
     page.painted(Tone::Dim, hint, "    ");
 }
 
@@ -345,9 +267,6 @@ fn add_block_heading(page: &mut Page, block: &BlockJson<'_>) {
 
 fn add_block(page: &mut Page, course: &Course, block: &BlockJson<'_>) {
     add_block_heading(page, block);
-    if block.steps.total > 0 {
-        page.bar("    ", block.steps);
-    }
 
     let topics: Vec<String> = block
         .topics

@@ -1,10 +1,12 @@
 //! Renders the skills for the progress page, whose style sheet it uses.
 
+use backlings_study::Completion;
 use backlings_study::skills::{SkillProgress, Skills};
 use backlings_ui::html::escape;
 use backlings_ui::skills as words;
 
 use super::{exercise_list, heading, rule};
+use crate::progress::html::elements::segments;
 
 pub(crate) fn bars(skills: &Skills) -> String {
     let heading = escape(&heading(skills));
@@ -32,11 +34,16 @@ fn item(skill: &SkillProgress) -> String {
         labels.push(label);
     }
 
+    let counts = Completion {
+        done: alone,
+        skipped: skill.counts.skipped + skill.counts.bypassed + skill.counts.unavailable,
+        total,
+    };
+    let bar = segments(counts, &labels.join(", "));
+
     format!(
         "<div class=\"bar\"><strong class=\"name\">{title}</strong> \
-         <span class=\"count\">{alone} of {total}</span>\
-         <progress value=\"{alone}\" max=\"{total}\" \
-         aria-label=\"{title}: {alone} of {total} solved on your own\"></progress></div>\n\
+         <span class=\"count\">{alone} of {total}</span>{bar}</div>\n\
          <div>{} {state}</div>\n\
          <details><summary><em>{}</em></summary>\n<ul>\n{lists}</ul></details>\n",
         escape(&skill.goal),

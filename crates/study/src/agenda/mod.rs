@@ -47,25 +47,25 @@ pub struct Agenda {
     pub tasks_due: usize,
     /// The interview plan's pending tasks, including those of later days.
     pub tasks: Vec<NextTask>,
-    /// The mock interview to offer, if the course prepares for interviews.
-    pub mock: Option<MockChoice>,
 }
 
 impl Agenda {
     /// Returns the name of the stage that the learner could skip ahead to.
     pub fn stage_ahead(&self) -> Option<&str> {
+        self.week()?.stage_ahead.as_deref()
+    }
+
+    /// Returns the week of the roadmap that the learner is working through.
+    pub fn week(&self) -> Option<&Week> {
         match &self.focus {
-            Focus::Week(week) => week.stage_ahead.as_deref(),
+            Focus::Week(week) => Some(week),
             Focus::Interview { .. } | Focus::Finished { .. } => None,
         }
     }
 
     /// Returns the estimate for the roadmap's overdue steps, if there are any.
     pub fn minutes_behind(&self) -> Option<u32> {
-        match &self.focus {
-            Focus::Week(week) => week.pace?.minutes_behind(),
-            Focus::Interview { .. } | Focus::Finished { .. } => None,
-        }
+        self.week()?.pace?.minutes_behind()
     }
 
     /// Whether a break has put the learner behind schedule. They are then offered to move it, rather
@@ -186,22 +186,12 @@ impl AgendaSources<'_> {
         let reviews = Reviews::of(course, progress, self.activity, self.today);
         let tasks = self.pending_tasks(&reviews);
 
-        let mut mock = None;
         let mut tasks_due = 0;
         for (task, items_left) in tasks.iter().filter(|(task, _)| task.in_days == 0) {
-            if mock.is_none()
-                && let Work::Mock(choice) = &task.work
-                && !matches!(choice, MockChoice::CapacitySheet { .. })
-            {
-                mock = Some(choice.clone());
-            }
             // A rehearsal is never ticked off, so it would be due all day.
             if !matches!(task.work, Work::Rehearsal(_)) {
                 tasks_due += items_left;
             }
-        }
-        if mock.is_none() && self.guide.plan.is_some() {
-            mock = self.coding_mock();
         }
 
         let can_take_quiz = !progress.done.is_empty() && !self.guide.terms.is_empty();
@@ -233,7 +223,6 @@ impl AgendaSources<'_> {
                 .map(|due| days(self.today, due.day)),
             cards_due: has_cards.then_some(self.cards_due),
             tasks_due,
-            mock,
             tasks: tasks.into_iter().map(|(task, _)| task).collect(),
         }
     }
@@ -261,7 +250,7 @@ impl AgendaSources<'_> {
             .iter()
             .find(|roadmap| !roadmap.after.is_empty() && roadmap.after == progress.roadmap)
             .map(|roadmap| roadmap.name.clone());
-        match Week::of(course, progress, &self.schedule, self.today) {
+        match Week::of(course, progress, self.activity, &self.schedule, self.today) {
             Some(week) => Focus::Week(Box::new(week)),
             None => Focus::Finished {
                 recap: Recap::of_roadmap(course, progress),

@@ -6,8 +6,8 @@ use backlings_base::text::count;
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
-use crate::roadmap::outline::{Entry, State, Unit, outline};
-use crate::{Completion, today};
+use crate::roadmap::outline::{Entry, Unit, outline};
+use crate::{Completion, Sequence, State, today};
 
 /// What the learner did in a week, or in their whole roadmap.
 #[derive(Clone, Debug, Default)]
@@ -17,8 +17,8 @@ pub struct Recap {
     /// The week's theme, or the roadmap's title.
     pub title: String,
     pub steps: Completion,
-    /// The number of exercises that were skipped.
-    pub skipped: usize,
+    /// The names of the exercises that were skipped.
+    pub skipped: Vec<String>,
     /// What they built: the projects first, and then the other exercises' titles, longest first.
     pub built: Vec<String>,
     /// The names of the exercises that still have a pending step in it.
@@ -33,6 +33,7 @@ impl Recap {
 
         Self {
             title: roadmap.map(|it| it.title.clone()).unwrap_or_default(),
+            steps: Sequence::of_roadmap(course, progress).completion(),
             ..Self::of(&entries)
         }
     }
@@ -104,11 +105,12 @@ impl Recap {
             exercises
         };
         let pending = exercises_with(State::Pending);
-        let steps = entries.iter().filter(|entry| entry.step().is_some());
+        let skipped = exercises_with(State::Skipped);
+        let steps = entries.iter().filter(|entry| entry.counts);
 
         Self {
-            steps: steps.map(|entry| entry.state == State::Done).collect(),
-            skipped: exercises_with(State::Skipped).len(),
+            steps: steps.map(|entry| entry.state).collect(),
+            skipped: skipped.iter().map(|it| it.name.clone()).collect(),
             built: built(entries, exercises_with(State::Done)),
             pending: pending.iter().map(|it| it.name.clone()).collect(),
             ..Self::default()
@@ -231,7 +233,7 @@ mod tests {
         assert_eq!(recap.pending, [left.exercise.as_str()]);
 
         let recap = recap_after(&mut progress, &left).unwrap();
-        assert_eq!(recap.steps.done, recap.steps.total);
+        assert_eq!(recap.steps.remaining(), 0);
         assert!(recap_after(&mut progress, &left).is_none());
     }
 
@@ -254,6 +256,6 @@ mod tests {
         progress.pass(&last.exercise, Timestamp::UNIX_EPOCH, "ab");
         let recap = Recap::after_pass(course(), &before, &progress).unwrap();
         assert_eq!((recap.week, recap.built.len()), (None, 1));
-        assert!(recap.skipped > 1);
+        assert!(recap.skipped.len() > 1);
     }
 }

@@ -1,14 +1,16 @@
 //! Answers "what do I do today, and why?" for a learner who follows their roadmap.
 
 use backlings_course::Course;
-use backlings_progress::Progress;
+use backlings_progress::{Activity, Progress};
+use jiff::Timestamp;
 use jiff::civil::Date;
 
 use super::recap::Recap;
+use super::unfinished::is_started;
 use crate::next_exercise::catch_up;
-use crate::roadmap::outline::{Content, Entry, State, outline};
+use crate::roadmap::outline::{Content, Entry, outline};
 use crate::schedule::{Schedule, ScheduleStatus};
-use crate::{Completion, Sequence, Step, current_exercise};
+use crate::{Completion, Sequence, State, Step, current_exercise};
 
 /// How many exercises the view looks ahead.
 const LOOKAHEAD: usize = 6;
@@ -24,6 +26,8 @@ pub struct Week {
     pub why: String,
     /// The steps of the week or, without a `number`, of the theme.
     pub steps: Completion,
+    /// The steps of each of the roadmap's weeks.
+    pub all_weeks: Vec<(u32, Completion)>,
     /// The week before, if the learner has just come to its end.
     pub previous: Option<Recap>,
     /// The estimate for the rest of the week or, without a `number`, of the theme.
@@ -56,17 +60,26 @@ pub enum UpcomingKind {
 }
 
 impl Week {
+    /// Returns the name of the next step's exercise.
+    pub fn next_exercise(&self) -> Option<&str> {
+        self.upcoming.iter().find_map(|it| match &it.kind {
+            UpcomingKind::Step(step) => Some(step.exercise.as_str()),
+            UpcomingKind::Reading(_) => None,
+        })
+    }
+
     /// Describes the week of the learner's next step. Returns `None` if no step of the roadmap is pending.
     pub fn of(
         course: &Course,
         progress: &Progress,
+        activity: &Activity,
         schedule: &Schedule,
         today: Date,
     ) -> Option<Self> {
         let units = outline(course, progress);
         let entries: Vec<_> = units.iter().flat_map(|unit| &unit.entries).collect();
         let current = current_exercise(course, progress)?;
-        let next_names = next_exercises(course, progress);
+        let next_names = next_exercises(course, progress, activity, &entries);
 
         let next_name = next_names.first()?;
         let (unit, next_entry) = units.iter().find_map(|unit| {
@@ -90,7 +103,6 @@ impl Week {
             .filter(|entry| entry.state == State::Pending)
             .filter_map(|entry| entry.step().cloned())
             .collect();
-        let last_weeks = units.iter().rev().find_map(|unit| unit.weeks.as_ref());
 
         let steps = unit.completion(next_entry.week);
         // The previous week is recapped until the first step of this one has passed.
@@ -99,12 +111,19 @@ impl Week {
             _ => None,
         };
 
+        let mut all_weeks = Vec::new();
+        for unit in &units {
+            let numbers = unit.weeks.clone().into_iter().flatten();
+            all_weeks.extend(numbers.map(|number| (number, unit.completion(Some(number)))));
+        }
+
         Some(Self {
+            total: all_weeks.last().map_or(0, |(number, _)| *number),
+            all_weeks,
             number: next_entry.week,
             steps,
             previous,
             left_behind,
-            total: last_weeks.map_or(0, |weeks| *weeks.end()),
             theme: unit.theme.clone(),
             why: unit.why.clone(),
             minutes_left,
@@ -119,19 +138,56 @@ impl Week {
     }
 }
 
-/// Returns the roadmap's next exercises, as they would come if the learner passed each one.
-pub fn next_exercises(course: &Course, progress: &Progress) -> Vec<String> {
+/// Returns the roadmap's next exercises, as they would come if the learner passed each one. They begin
+/// at the learner's place, unless that is in a later week than their work has reached.
+fn next_exercises(
+    course: &Course,
+    progress: &Progress,
+    activity: &Activity,
+    entries: &[&Entry<'_>],
+) -> Vec<String> {
     let mut sequence = Sequence::of_roadmap(course, progress);
-    let place = progress.place().unwrap_or_default();
-    let current = sequence.resume_at(place).to_string();
-    let is_pending = sequence.contains(&current) && !sequence.has_passed_own_tests(&current);
-    let all = std::iter::successors(Some(current), |last| {
-        if sequence.contains(last) {
-            sequence.done.insert(last.clone());
-        }
+    let week_of = |name: &str| entries.iter().find(|it| is_pending_in(it, name))?.week;
+    let is_open = |name: &&str| sequence.contains(name) && !sequence.has_passed_own_tests(name);
+
+    let latest = latest_work(&sequence, progress, activity);
+    let after_latest = sequence.next(latest).map(|step| step.exercise.as_str());
+    let Some(reached) = latest.filter(is_open).or(after_latest) else {
+        return Vec::new();
+    };
+
+    let place = progress.place().map(|place| sequence.resume_at(place));
+    let first = match place.filter(is_open) {
+        Some(place) if week_of(place) <= week_of(reached) => place,
+        _ => sequence.resume_at(reached),
+    };
+
+    let all = std::iter::successors(Some(first.to_string()), |last| {
+        sequence.done.insert(last.clone());
         Some(sequence.next(Some(last))?.exercise.clone())
     });
-    all.skip(usize::from(!is_pending)).take(LOOKAHEAD).collect()
+    all.take(LOOKAHEAD).collect()
+}
+
+/// Returns the exercise of the sequence that the learner has most recently worked on. Reviews don't count.
+fn latest_work<'s>(
+    sequence: &'s Sequence,
+    progress: &Progress,
+    activity: &Activity,
+) -> Option<&'s str> {
+    let worked_at = |name: &str| {
+        let effort = activity.exercises.get(name);
+        if let Some(pass) = progress.done.get(name) {
+            Some(effort.and_then(|it| it.first_pass).unwrap_or(pass.at))
+        } else if is_started(progress, activity, name) {
+            Some(effort.and_then(|it| it.last).unwrap_or(Timestamp::MAX))
+        } else {
+            None
+        }
+    };
+
+    let worked_on = sequence.exercises().filter(|it| worked_at(it).is_some());
+    worked_on.max_by_key(|name| worked_at(name))
 }
 
 fn is_pending_in(entry: &Entry<'_>, exercise: &str) -> bool {
@@ -182,8 +238,6 @@ fn merge(entries: &[&Entry<'_>], schedule: &Schedule) -> Upcoming {
 #[cfg(test)]
 mod tests {
     use backlings_course::Language::{self, Go, Python, Rust};
-    #[cfg(unix)]
-    use jiff::Timestamp;
 
     use super::*;
     use crate::fixture::{course, learner};
@@ -196,7 +250,14 @@ mod tests {
 
     #[cfg(unix)]
     fn week(progress: &Progress) -> Option<Week> {
-        Week::of(course(), progress, &Schedule::default(), Date::MIN)
+        let activity = Activity::default();
+        Week::of(
+            course(),
+            progress,
+            &activity,
+            &Schedule::default(),
+            Date::MIN,
+        )
     }
 
     #[cfg(unix)]
@@ -208,18 +269,37 @@ mod tests {
     }
 
     #[test]
+    #[cfg(unix)]
+    fn looking_at_a_later_exercise_changes_the_week_only_once_it_has_work() {
+        let mut progress = on("junior", Python);
+        let weeks = crate::outline::exercises_by_week(&outline(course(), &progress));
+        let number = |progress: &Progress| week(progress).unwrap().number;
+
+        progress.set_current(&weeks[&7][1]);
+        assert_eq!(number(&progress), Some(1));
+
+        // The exercises of the first weeks are left for later.
+        progress.pass(&weeks[&5][1], Timestamp::UNIX_EPOCH, "ab");
+        assert_eq!(number(&progress), Some(5));
+
+        progress.pass(&weeks[&7][1], Timestamp::UNIX_EPOCH, "ab");
+        assert_eq!(number(&progress), Some(7));
+    }
+
+    #[test]
+    #[cfg(unix)]
     fn a_review_does_not_change_the_next_steps() {
         let mut progress = Progress::default();
         progress.set_roadmap("junior");
         progress.pass("two_sum", jiff::Timestamp::UNIX_EPOCH, "");
         progress.set_current("smooth_weighted_rr");
-        let before = next_exercises(course(), &progress);
+        let before = first_step(week(&progress).unwrap());
 
         progress
             .review
             .insert("two_sum".into(), jiff::Timestamp::UNIX_EPOCH);
         progress.set_current("two_sum");
-        assert_eq!(next_exercises(course(), &progress), before);
+        assert_eq!(first_step(week(&progress).unwrap()), before);
     }
 
     #[test]
@@ -271,6 +351,7 @@ mod tests {
         progress.reopen("conduit_tokens");
         progress.set_skipped("two_sum", false);
         progress.set_current("conduit_tokens");
+        progress.pass_parts_of(course().exercise("conduit_tokens").unwrap(), 1);
         assert_eq!(week(&progress).unwrap().left_behind.len(), 1);
     }
 

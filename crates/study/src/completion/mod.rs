@@ -3,50 +3,82 @@
 pub(crate) mod parts;
 pub(crate) mod step;
 
+use std::fmt;
+
 use backlings_course::Exercise;
 use backlings_progress::Progress;
 
-use crate::inclusion::{is_included, is_optional};
+use crate::inclusion::{is_required, is_skipped};
 use step::Step;
 
-/// The count that every screen shows as the learner's progress. It includes the warm-up if they
-/// chose it, but no optional exercises or mock interviews. A skipped exercise or a lab without a server
-/// only counts with the steps that have passed.
+/// Where a step or a chapter stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    Pending,
+    Done,
+    /// The learner has skipped it, or it needs a server that isn't installed.
+    Skipped,
+}
+
+impl State {
+    /// A part that has passed stays done when its exercise is skipped.
+    pub fn of(progress: &Progress, exercise: &Exercise, step: &Step) -> Self {
+        if step.is_done(progress) {
+            Self::Done
+        } else if is_skipped(progress, exercise) {
+            Self::Skipped
+        } else {
+            Self::Pending
+        }
+    }
+}
+
+/// The count of steps that every screen shows. Skipping a step leaves it in the total.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Completion {
     pub done: usize,
+    pub skipped: usize,
     pub total: usize,
 }
 
 impl Completion {
-    /// Counts a part of the course. A [`Sequence`](super::Sequence) counts its own steps.
+    /// Counts the steps of the [required](is_required) ones among some exercises.
     pub fn of<'c>(progress: &Progress, exercises: impl IntoIterator<Item = &'c Exercise>) -> Self {
-        let included = exercises.into_iter().filter(|it| is_included(progress, it));
-        included.map(|it| progress.is_done(&it.name)).collect()
+        let mut states = Vec::new();
+        for exercise in exercises {
+            if is_required(progress, exercise) {
+                let steps = Step::of(exercise);
+                states.extend(steps.iter().map(|step| State::of(progress, exercise, step)));
+            }
+        }
+        states.into_iter().collect()
     }
 
-    /// Like [`Self::of`], but counts their steps.
-    pub fn of_steps<'c>(progress: &Progress, all: impl IntoIterator<Item = &'c Exercise>) -> Self {
-        let mut steps = Vec::new();
-        for exercise in all.into_iter().filter(|it| !is_optional(progress, it)) {
-            let is_included = is_included(progress, exercise);
-            let are_done = Step::of(exercise)
-                .into_iter()
-                .map(|it| it.is_done(progress));
-            steps.extend(are_done.filter(|&is_done| is_done || is_included));
-        }
-        steps.into_iter().collect()
+    /// Returns the number of steps that are neither done nor skipped.
+    pub fn remaining(self) -> usize {
+        self.total - self.done - self.skipped
     }
 }
 
-/// Counts steps, given whether each one is done.
-impl FromIterator<bool> for Completion {
-    fn from_iter<I: IntoIterator<Item = bool>>(steps: I) -> Self {
-        let mut completion = Self { done: 0, total: 0 };
-        for is_done in steps {
-            completion.done += usize::from(is_done);
+impl FromIterator<State> for Completion {
+    fn from_iter<I: IntoIterator<Item = State>>(steps: I) -> Self {
+        let mut completion = Self::default();
+        for state in steps {
+            completion.done += usize::from(state == State::Done);
+            completion.skipped += usize::from(state == State::Skipped);
             completion.total += 1;
         }
         completion
+    }
+}
+
+/// Formats the count as in "97/311 steps done, 12 skipped".
+impl fmt::Display for Completion {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}/{} steps done", self.done, self.total)?;
+        if self.skipped > 0 {
+            write!(f, ", {} skipped", self.skipped)?;
+        }
+        Ok(())
     }
 }

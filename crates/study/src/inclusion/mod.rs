@@ -24,7 +24,13 @@ pub enum Optional {
     OtherLanguage,
 }
 
-/// Returns why an exercise is optional, if it is. Any exercise counts once it has been passed.
+/// Returns whether an exercise counts toward a total that has it. Neither passing nor skipping it
+/// changes that.
+pub fn is_required(progress: &Progress, exercise: &Exercise) -> bool {
+    !exercise.is_optional_stage() && progress.languages.version_of(exercise).is_some()
+}
+
+/// Returns why an exercise is optional, if it is. Once it has been passed, it is listed with the others.
 pub fn why_optional(progress: &Progress, exercise: &Exercise) -> Option<Optional> {
     let reason = if exercise.is_optional_stage() {
         Optional::ExtraStage

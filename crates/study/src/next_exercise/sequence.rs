@@ -7,17 +7,17 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
 
-use crate::inclusion::{is_included, is_optional};
+use crate::inclusion::{is_included, is_required};
 use crate::roadmap::entry_stages::entry_stages;
-use crate::{Completion, Step, roadmap_exercises, today};
+use crate::{Completion, State, Step, counted_exercises, roadmap_exercises, today};
 
 /// The steps that a learner takes, in order. It is plain data, so reading it never accesses the
 /// course, the disk or the clock.
 #[derive(Clone, Debug, Default)]
 pub struct Sequence {
     steps: Vec<Step>,
-    /// The steps of the skipped exercises and the labs without a server, which count once they have passed.
-    left_out: Vec<Step>,
+    /// The steps that make up the total, including those of the skipped exercises.
+    counted: Vec<Step>,
     /// The indices of each exercise's steps.
     positions: HashMap<String, Range<usize>>,
     /// The stage that each stage of the course builds on. A learner whose roadmap doesn't have
@@ -51,23 +51,23 @@ impl Sequence {
         }
 
         let roadmap = roadmap_exercises(course, progress);
-        Self::of_included(progress, &planned).for_learner(course, progress, &roadmap)
+        Self::of_included(progress, &planned, &planned).for_learner(course, progress, &roadmap)
     }
 
     /// Returns the sequence that the learner has without an interview plan.
     pub fn of_roadmap(course: &Course, progress: &Progress) -> Self {
         let roadmap = roadmap_exercises(course, progress);
-        Self::of_included(progress, &roadmap).for_learner(course, progress, &roadmap)
+        let counted = counted_exercises(course, progress, &progress.roadmap);
+        Self::of_included(progress, &roadmap, &counted).for_learner(course, progress, &roadmap)
     }
 
-    fn of_included(progress: &Progress, exercises: &[&Exercise]) -> Self {
-        let required = exercises.iter().filter(|it| !is_optional(progress, it));
-        let (included, left_out): (Vec<&Exercise>, Vec<&Exercise>) =
-            required.partition(|it| is_included(progress, it));
+    fn of_included(progress: &Progress, exercises: &[&Exercise], counted: &[&Exercise]) -> Self {
+        let included = exercises.iter().filter(|it| is_included(progress, it));
+        let counted = counted.iter().filter(|it| is_required(progress, it));
 
         Self {
-            left_out: left_out.into_iter().flat_map(Step::of).collect(),
-            ..Self::from_steps(included.into_iter().map(Step::of))
+            counted: counted.copied().flat_map(Step::of).collect(),
+            ..Self::from_steps(included.copied().map(Step::of))
         }
     }
 
@@ -90,6 +90,7 @@ impl Sequence {
             position.or_insert(start..start + steps.len());
             sequence.steps.extend(steps);
         }
+        sequence.counted = sequence.steps.clone();
         sequence
     }
 
@@ -264,11 +265,22 @@ impl Sequence {
         self.next(after).or(self.steps.first())
     }
 
-    /// Counts the steps, along with those that passed before their exercise was left out.
+    /// Returns whether an exercise's steps are part of the total.
+    pub fn counts(&self, exercise: &str) -> bool {
+        self.counted.iter().any(|step| step.exercise == exercise)
+    }
+
     pub fn completion(&self) -> Completion {
-        let passed_earlier = self.left_out.iter().filter(|it| self.has_passed(it));
-        let steps = self.steps.iter().chain(passed_earlier);
-        steps.map(|it| self.has_passed(it)).collect()
+        let state = |step: &Step| {
+            if self.has_passed(step) {
+                State::Done
+            } else if self.contains(&step.exercise) {
+                State::Pending
+            } else {
+                State::Skipped
+            }
+        };
+        self.counted.iter().map(state).collect()
     }
 }
 
@@ -354,6 +366,48 @@ mod tests {
         sequence.next(Some(after)).map(|it| it.exercise.as_str())
     }
 
+    fn three_steps(done: usize) -> Completion {
+        Completion {
+            done,
+            skipped: 0,
+            total: 3,
+        }
+    }
+
+    #[test]
+    fn a_roadmap_has_one_total() {
+        use backlings_course::Language::{Go, Python, Rust};
+
+        let course = crate::fixture::course();
+        for language in [Rust, Python, Go] {
+            let mut progress = crate::fixture::learner(&[language]);
+            progress.set_roadmap("junior");
+            let count = |progress: &Progress| Sequence::of(course, progress).completion();
+            let total = count(&progress).total;
+
+            progress.warm_up = language == Rust;
+            crate::set_first_project(course, &mut progress, Some("conduit"));
+            assert_eq!(count(&progress).total, total);
+
+            for exercise in course.exercises() {
+                progress.set_skipped(&exercise.name, true);
+            }
+            assert_eq!(count(&progress).skipped, total);
+
+            for exercise in course.exercises() {
+                progress.pass(&exercise.name, jiff::Timestamp::UNIX_EPOCH, "");
+            }
+            assert_eq!(count(&progress).total, total);
+            assert_eq!(count(&progress).done, total);
+
+            progress.first_project = None;
+            let units = crate::outline::outline(course, &progress);
+            let in_weeks = units.iter().filter(|unit| unit.weeks.is_some());
+            let in_weeks: usize = in_weeks.map(|unit| unit.completion(None).total).sum();
+            assert_eq!(in_weeks, total);
+        }
+    }
+
     #[test]
     fn the_next_step_is_pending_and_the_search_wraps_around() {
         let mut sequence = Sequence::new(["a", "b", "c"]);
@@ -361,7 +415,7 @@ mod tests {
         assert_eq!(next(&sequence, "a"), Some("c"));
         assert_eq!(next(&sequence, "c"), Some("a"));
         assert_eq!(next(&sequence, "elsewhere"), Some("a"));
-        assert_eq!(sequence.completion(), Completion { done: 1, total: 3 });
+        assert_eq!(sequence.completion(), three_steps(1));
         sequence.done.extend(["a".into(), "c".into()]);
         assert_eq!(next(&sequence, "a"), None);
     }
@@ -428,7 +482,7 @@ mod tests {
             assert_eq!(completion.done, 3);
 
             let roadmap = roadmap_exercises(course, &progress);
-            assert_eq!(Completion::of_steps(&progress, roadmap), completion);
+            assert_eq!(Completion::of(&progress, roadmap), completion);
 
             let units = crate::outline::outline(course, &progress);
             let done: usize = units.iter().map(|it| it.completion(None).done).sum();
@@ -452,10 +506,10 @@ mod tests {
         assert_eq!(next(&sequence, "a"), Some("b"));
         for passed in [1, 2] {
             sequence.parts = [("a".into(), passed), ("b".into(), 1)].into();
-            assert_eq!(sequence.completion(), Completion { done: 1, total: 3 });
+            assert_eq!(sequence.completion(), three_steps(1));
             assert_eq!(sequence.next(None).unwrap().minutes, 7);
         }
         sequence.done.insert("a".into());
-        assert_eq!(sequence.completion(), Completion { done: 2, total: 3 });
+        assert_eq!(sequence.completion(), three_steps(2));
     }
 }

@@ -11,7 +11,7 @@ use backlings_progress::{KeptPlaces, Progress};
 use jiff::Timestamp;
 
 use super::{keep_places, offered_blocks, weeks};
-use crate::{Completion, is_optional};
+use crate::inclusion::{is_included, is_optional};
 
 /// Adapts the progress to the current roadmaps. `was_offered` rules out the exercises that the
 /// learner has never had, because of their languages or an even earlier release.
@@ -81,9 +81,15 @@ fn has(block: &BlockExercises<'_>, name: &str) -> bool {
 }
 
 fn is_finished(progress: &Progress, block: &BlockExercises<'_>) -> bool {
-    let Completion { done, total } = Completion::of(progress, block.exercises.iter().copied());
-    let is_skipped = |it: &&Exercise| progress.is_skipped(&it.name);
-    done == total && (done > 0 || block.exercises.iter().any(is_skipped))
+    let mut has_begun = false;
+    for exercise in &block.exercises {
+        let is_done = progress.is_done(&exercise.name);
+        if !is_done && is_included(progress, exercise) {
+            return false;
+        }
+        has_begun |= is_done || progress.is_skipped(&exercise.name);
+    }
+    has_begun
 }
 
 /// Works out what to keep, given the same blocks with their old and their new exercises, and the

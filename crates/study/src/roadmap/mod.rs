@@ -11,12 +11,24 @@ use std::collections::HashSet;
 use backlings_course::{BlockExercises, Course, Exercise, FULL_ROADMAP, Filter, Roadmap};
 use backlings_progress::{FirstProject, KeptPlaces, Progress};
 
-use crate::{is_for_other_learners, is_optional};
+use crate::{is_for_other_learners, is_optional, is_required};
 
 /// Returns [`roadmap_order`] without the [optional](is_optional) exercises.
 pub fn roadmap_exercises<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
     let mut exercises = roadmap_order(course, progress);
     exercises.retain(|exercise| !is_optional(progress, exercise));
+    exercises
+}
+
+/// Returns the exercises that make up a roadmap's total, which only depends on the learner's languages.
+/// The warm-up isn't among them, and neither are the stages that putting a project first adds.
+pub fn counted_exercises<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    roadmap: &str,
+) -> Vec<&'c Exercise> {
+    let mut exercises = offered_exercises(course, progress, roadmap);
+    exercises.retain(|exercise| is_required(progress, exercise));
     exercises
 }
 

@@ -9,7 +9,7 @@ use backlings_progress::Progress;
 
 use super::reading;
 use crate::inclusion::is_included;
-use crate::{Completion, Step, comes_first, is_optional, is_skipped, roadmap_order};
+use crate::{Completion, State, Step, comes_first, is_optional, is_required, roadmap_order};
 
 /// A stretch of a roadmap under one heading: a block of weeks, a topic, or a project that comes first.
 #[derive(Debug, Default)]
@@ -32,6 +32,8 @@ pub struct Entry<'c> {
     pub minutes: u32,
     pub week: Option<u32>,
     pub state: State,
+    /// Whether it is a step that counts, rather than a chapter or a step of an optional exercise.
+    pub counts: bool,
 }
 
 #[derive(Debug)]
@@ -81,32 +83,7 @@ impl<'u, 'c> Assignment<'u, 'c> {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
-    Pending,
-    Done,
-    Skipped,
-}
-
 impl<'c> Entry<'c> {
-    fn new(content: Content<'c>, is_done: bool, is_skipped: bool) -> Self {
-        let minutes = match &content {
-            Content::Chapter(section) => section.minutes,
-            Content::Step(_, step) => step.minutes,
-        };
-        let state = match (is_skipped, is_done) {
-            (true, _) => State::Skipped,
-            (false, true) => State::Done,
-            (false, false) => State::Pending,
-        };
-        Self {
-            content,
-            minutes,
-            week: None,
-            state,
-        }
-    }
-
     /// Returns the exercise, even if it is skipped, unless this is a chapter.
     pub fn exercise(&self) -> Option<&'c Exercise> {
         match self.content {
@@ -170,8 +147,7 @@ impl<'c> Unit<'c> {
             .entries
             .iter()
             .filter(|it| week.is_none() || it.week == week);
-        let steps = entries.filter(|it| it.step().is_some());
-        steps.map(|it| it.state == State::Done).collect()
+        entries.filter(|it| it.counts).map(|it| it.state).collect()
     }
 
     /// Gives each week an equal share of the minutes. Skipped work keeps its share, so that skipping
@@ -396,16 +372,14 @@ impl<'c> Builder<'c, '_> {
             entries.extend(self.chapter(section, is_chapter_skipped));
         }
 
-        let is_skipped = is_skipped(self.progress, exercise);
         for step in Step::of(exercise) {
-            let is_done = step.is_done(self.progress);
-            // A part that has passed keeps its credit.
-            let is_skipped = is_skipped && !is_done;
-            entries.push(Entry::new(
-                Content::Step(exercise, step),
-                is_done,
-                is_skipped,
-            ));
+            entries.push(Entry {
+                minutes: step.minutes,
+                week: None,
+                state: State::of(self.progress, exercise, &step),
+                counts: is_required(self.progress, exercise),
+                content: Content::Step(exercise, step),
+            });
         }
         entries
     }
@@ -422,7 +396,17 @@ impl<'c> Builder<'c, '_> {
         let path = section.chapter_path(course.section(&section.id)?.0);
         let has_pass = |name: &String| progress.is_done(name) || progress.has_passed_parts(name);
         let is_read = progress.read.contains(&section.id) || section.exercises().any(has_pass);
-        let entry = Entry::new(Content::Chapter(section), is_read, is_skipped);
+        let entry = Entry {
+            content: Content::Chapter(section),
+            minutes: section.minutes,
+            week: None,
+            state: match (is_skipped, is_read) {
+                (true, _) => State::Skipped,
+                (false, true) => State::Done,
+                (false, false) => State::Pending,
+            },
+            counts: false,
+        };
         course.bundle().contains(&path).then_some(entry)
     }
 }

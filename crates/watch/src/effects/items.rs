@@ -33,6 +33,13 @@ pub(super) fn describe(list: &ExerciseList, exercise: &Exercise, progress: &Prog
         chapter = chapter_of(list.course(), exercise);
     }
 
+    // A missing server only skips the learner's own exercises.
+    let place = list.place(exercise);
+    let is_skipped = match place {
+        Some(_) => backlings_study::is_skipped(progress, exercise),
+        None => progress.is_skipped(&exercise.name),
+    };
+
     Item {
         name: exercise.name.clone(),
         title: exercise.title.clone(),
@@ -40,13 +47,15 @@ pub(super) fn describe(list: &ExerciseList, exercise: &Exercise, progress: &Prog
         topic: list.course().topic(exercise).title.clone(),
         concepts,
         chapter,
-        weeks: list.week_heading(exercise),
+        place,
+        is_skipped,
         other_language: backlings_study::other_language(progress, exercise),
         difficulty: exercise.difficulty,
         minutes: exercise.minutes,
         path: exercise.edit_path(),
         files: exercise.files.clone(),
-        kind: kind(list.course(), exercise, progress),
+        has_real_tool: exercise.real.is_some(),
+        kind: kind(list, exercise, progress),
         hints: exercise.hints.clone(),
     }
 }
@@ -58,19 +67,23 @@ fn chapter_of(course: &Course, exercise: &Exercise) -> Option<Chapter> {
     course.bundle().contains(&path).then(|| section.into())
 }
 
-fn kind(course: &Course, exercise: &Exercise, progress: &Progress) -> Kind {
+fn kind(list: &ExerciseList, exercise: &Exercise, progress: &Progress) -> Kind {
     match &exercise.kind {
         ExerciseKind::Code(_) | ExerciseKind::Files => Kind::Stub,
         ExerciseKind::Incident(_) => Kind::Incident,
-        ExerciseKind::Stage(it) => {
-            Kind::Stage(stage(course, exercise, &it.tests.project, progress))
-        }
+        ExerciseKind::Stage(it) => Kind::Stage(stage(list, exercise, &it.tests.project, progress)),
         ExerciseKind::Ticket(_) => Kind::Ticket,
     }
 }
 
-fn stage(course: &Course, exercise: &Exercise, project: &str, progress: &Progress) -> Stage {
-    let earlier = course.earlier_stages(exercise);
+fn stage(list: &ExerciseList, exercise: &Exercise, project: &str, progress: &Progress) -> Stage {
+    let course = list.course();
+    let is_this = |stage: &&Exercise| stage.name == exercise.name;
+    let all_stages = course.stages(project);
+    let mut own_stages = course.all_stages(project);
+    own_stages.retain(|stage| list.counts(stage));
+    let index = own_stages.iter().position(is_this);
+
     let credited = backlings_study::credited_stages(course, progress, exercise);
     let address = SocketAddr::from((Ipv4Addr::LOCALHOST, DEFAULT_PORT));
     let client = course
@@ -78,8 +91,9 @@ fn stage(course: &Course, exercise: &Exercise, project: &str, progress: &Progres
         .and_then(|it| it.client_command(address));
 
     Stage {
-        number: (!exercise.is_side_stage()).then_some(earlier.len() + 1),
-        total: course.stages(project).len(),
+        position: index.map(|index| (index + 1, own_stages.len())),
+        is_first: all_stages.first().is_some_and(is_this),
+        is_last: all_stages.last().is_some_and(is_this),
         comes_first: backlings_study::comes_first(course, progress, exercise),
         is_bypassed: progress.is_bypassed(&exercise.name),
         earlier: credited.iter().map(|it| it.name.clone()).collect(),

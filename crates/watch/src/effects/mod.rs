@@ -12,6 +12,7 @@ mod part_solution;
 mod reading;
 mod real_check;
 pub(crate) mod reload;
+mod skip;
 pub(crate) mod stage_check;
 mod undo;
 mod versions;
@@ -189,6 +190,7 @@ impl EffectRunner {
             Effect::PreviewReset(name) => events.extend(self.preview_reset(&name)),
             Effect::Reset(item, size) => return self.reset(item, size),
             Effect::ResetOther(name) => return self.reset_other(&name),
+            Effect::ToggleSkip(name) => return self.toggle_skip(name),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
             Effect::ApplyPatch(item) => events = self.apply_patch(item),
             Effect::Undo { is_confirmed } => return self.undo(is_confirmed),

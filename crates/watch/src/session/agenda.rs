@@ -19,8 +19,6 @@ pub enum Purpose {
     Review,
     /// Start the interview plan's next task.
     PlanTask,
-    /// Start a mock interview.
-    Mock,
 }
 
 /// Whether the agenda is on screen, and why.
@@ -70,10 +68,6 @@ impl Session {
             Purpose::PlanTask => match agenda.tasks.into_iter().next() {
                 Some(task) => return self.start(task.work),
                 None => "You have no planned tasks. `backlings plan` plans for an interview.",
-            },
-            Purpose::Mock => match agenda.mock {
-                Some(mock) => return self.start(Work::Mock(mock)),
-                None => "This course has no mock interviews.",
             },
         };
         self.notice = Some(Notice::info(why_not));

@@ -16,6 +16,7 @@ use backlings_workspace::judging::Occasion;
 use backlings_workspace::rewind::ResetPreview;
 
 use super::{CheckEvent, Notice};
+use crate::exercise_list::Place;
 use crate::keybindings::Key;
 
 /// The display data for a chapter.
@@ -42,8 +43,10 @@ pub struct Item {
     pub concepts: Vec<String>,
     /// Its chapter, if it has one.
     pub chapter: Option<Chapter>,
-    /// The heading of the week in which it begins, such as "Week 5: Databases", or an empty string.
-    pub weeks: String,
+    /// Its place in the list, if it is on the learner's roadmap or interview plan.
+    pub place: Option<Place>,
+    /// Whether the learner has skipped it, or it needs a server that isn't installed.
+    pub is_skipped: bool,
     /// Its language, if the learner gets that one only because it lacks the one that they chose.
     pub other_language: Option<Language>,
     /// Its difficulty.
@@ -54,6 +57,8 @@ pub struct Item {
     pub path: String,
     /// The names of the files that the learner edits.
     pub files: Vec<String>,
+    /// Whether its tests use a simulator whose real tool can check it too.
+    pub has_real_tool: bool,
     /// How it is presented.
     pub kind: Kind,
     /// Its hints.
@@ -401,6 +406,8 @@ pub enum Effect {
     Reset(usize, super::ResetSize),
     /// Reset the named exercise, which isn't the current one.
     ResetOther(String),
+    /// Skip the named exercise, or stop skipping it.
+    ToggleSkip(String),
     /// Installs a stage's starting code.
     Join { item: usize, is_confirmed: bool },
     /// Undo the last operation.

@@ -4,7 +4,7 @@ use backlings_judge::{Level, Location};
 
 use super::{
     AgendaPanel, Effect, End, List, Notice, Overlay, Picked, Practice, Purpose, Question, Session,
-    Source, Work,
+    Source,
 };
 use crate::keybindings;
 use crate::keybindings::{Action, Key};
@@ -86,7 +86,14 @@ impl Session {
                     return vec![Effect::PreviewReset(self.listed(index).name.clone())];
                 }
             }
-            Picked::Undo => return self.act(Action::Undo),
+            Picked::Skip(index) => {
+                self.overlay = Some(Overlay::List(list));
+                return self.toggle_skip(self.listed(index).name.clone());
+            }
+            Picked::Undo => {
+                self.overlay = Some(Overlay::List(list));
+                return self.act(Action::Undo);
+            }
             Picked::Nothing => self.overlay = Some(Overlay::List(list)),
             Picked::Back => {}
             Picked::Item(item) if item == self.current.item => self.passed = None,
@@ -103,16 +110,19 @@ impl Session {
             Source::Hints(_) => Action::Hint,
             Source::Map(_) => Action::Join,
             Source::Chapter(_) => Action::Chapter,
-            Source::Everything | Source::After => Action::Everything,
+            Source::Everything | Source::After | Source::Answer(_) => Action::Everything,
             Source::Solution(_) | Source::PartSolution(_) | Source::Reference { .. } => {
                 Action::Solution
             }
-            Source::Answer(_) => Action::Answer,
             Source::RealCheck(_) => Action::RealCheck,
             Source::Dashboard(..) | Source::Statement(_) => Action::Inspect,
         };
         match keybindings::action(key) {
             None | Some(Action::Quit | Action::Continue) => Vec::new(),
+            Some(Action::Everything) if matches!(source, Source::Everything | Source::After) => {
+                self.show_answer();
+                Vec::new()
+            }
             Some(action) if action == opened_by => Vec::new(),
             Some(action) => self.act(action),
         }
@@ -123,6 +133,7 @@ impl Session {
         let is_yes = matches!(key, Key::Char('y' | 'Y'));
         match question {
             Question::Reset(preview) => self.answer_reset(preview, key),
+            Question::MoveOn => self.answer_move_on(key),
             Question::Leave if matches!(key, Key::Char('q' | 'Q')) => vec![Effect::Quit(End::Quit)],
             _ if !is_yes => {
                 self.decline(question);
@@ -152,6 +163,7 @@ impl Session {
             | Question::CopyEdit(_) => "Nothing was replaced.",
             Question::Review(_) => "Review canceled.",
             Question::Reset(_)
+            | Question::MoveOn
             | Question::Mock(_)
             | Question::Leave
             | Question::UnlockHints
@@ -180,14 +192,12 @@ impl Session {
             Action::Chapter => effects.extend(self.chapter()),
             Action::Next if self.is_part_pass_shown() => self.current.passed_part = None,
             Action::Next => effects.extend(self.next()),
-            Action::Previous => effects.extend(self.previous()),
             Action::Project => effects.push(self.toggle_project()),
             Action::List => effects.push(self.open_list()),
             Action::Run => effects.extend(self.judge()),
             Action::Focus => effects.extend(self.toggle_focus()),
             Action::ShowOutput => effects.extend(self.toggle_output()),
             Action::Everything => self.everything(),
-            Action::Answer => self.show_answer(),
             Action::Solution => effects.extend(self.solution()),
             Action::RealCheck => effects.push(Effect::RealCheck(self.shown_item())),
             Action::Inspect => effects.extend(self.inspect()),
@@ -198,14 +208,12 @@ impl Session {
             Action::QueueReview => effects.push(Effect::QueueReview(self.shown_item())),
             Action::ResumeSchedule => effects.push(Effect::ResumeSchedule),
             Action::PlanTask => effects.push(Effect::LoadAgenda(Purpose::PlanTask)),
-            Action::Mock => effects.push(Effect::LoadAgenda(Purpose::Mock)),
             Action::Quiz => effects.push(Effect::Practice(Practice::Quiz)),
             Action::Undo => effects.push(Effect::Undo {
                 is_confirmed: false,
             }),
             Action::Open => effects.push(Effect::Open(self.current.item, self.location())),
-            Action::Check => effects.extend(self.check_key()),
-            Action::GoToSaved => effects.extend(self.go_to_saved()),
+            Action::GoTo => effects.extend(self.go_to_destination()),
             Action::Continue if self.is_part_pass_shown() && !self.is_hint_shown() => {
                 self.current.passed_part = None
             }
@@ -220,6 +228,34 @@ impl Session {
             Action::Redraw => effects.push(Effect::Redraw),
         }
         effects
+    }
+
+    /// Whether an occasional key has something to do right now.
+    pub(crate) fn applies(&self, action: Action) -> bool {
+        let agenda = self.agenda.as_ref();
+        let offers = &self.current.details.code_offers;
+        let has_failure = self.failure_to_focus().is_some();
+
+        match action {
+            Action::Everything => self.passed.is_some() || !self.is_not_started(),
+            Action::Run => self.passed.is_none() && !self.is_not_started(),
+            Action::Focus => has_failure || self.current.focus.is_some(),
+            Action::ShowOutput => has_failure || self.show_output,
+            Action::RealCheck => self.items[self.shown_item()].has_real_tool,
+            Action::GoTo => self.destination().is_some(),
+            Action::Join => {
+                offers.start.is_some()
+                    || offers.patch.as_ref().is_some_and(|patch| patch.applies)
+                    || agenda.is_some_and(|it| it.stage_ahead().is_some())
+            }
+            Action::Project => self.items[self.shown_item()].stage().is_some(),
+            Action::Review => agenda.is_some_and(|it| it.review().is_some()),
+            Action::QueueReview => self.offers_review(),
+            Action::Quiz => agenda.is_some_and(|it| it.cards_due > Some(0)),
+            Action::PlanTask => agenda.is_some_and(|it| !it.tasks.is_empty()),
+            Action::ResumeSchedule => agenda.is_some_and(|it| it.minutes_behind().is_some()),
+            _ => true,
+        }
     }
 
     /// Dismisses the previous exercise's pass screen if the action applies to the current exercise.
@@ -251,75 +287,6 @@ impl Session {
         Vec::new()
     }
 
-    /// Browses the list like [`Self::previous`], so it also stops at finished and blocked exercises.
-    fn next(&mut self) -> Vec<Effect> {
-        if self.passed.is_some() {
-            return self.go_on();
-        }
-
-        // An exercise outside the roadmap has no successor, so go back to where the learner left off.
-        let item = self.item();
-        let resume_at = if self.is_extra(item) {
-            self.pending_after(self.current.item)
-        } else {
-            None
-        };
-
-        if let Some(next) = resume_at.or_else(|| self.next_to_browse()) {
-            let mut notice = None;
-            if !self.sequence.has_passed_own_tests(&item.name) {
-                let is_adjacent = resume_at.is_none() && next == self.current.item + 1;
-                let way_back = if is_adjacent {
-                    Action::Previous
-                } else {
-                    Action::List
-                };
-                let pending = Notice::info(format!("{} stays pending.", item.name));
-                notice = Some(pending.press(way_back, "to go back to it"));
-            }
-
-            // Moving clears the notice, so it is set afterward.
-            let effects = self.go(next);
-            self.notice = notice;
-            return effects;
-        }
-
-        let is_last = self.current.item + 1 == self.items.len();
-        let last = Notice::info("This is the last exercise.");
-        self.notice = Some(match self.pending_after(self.current.item) {
-            _ if !is_last => Notice::info("The remaining stages need this one.")
-                .press(Action::List, "to choose any exercise"),
-            Some(_) => last.press(Action::List, "to see what's still pending"),
-            None => last,
-        });
-        Vec::new()
-    }
-
-    /// Returns the following item. Leaving a stage for later also leaves the stages that need it.
-    fn next_to_browse(&self) -> Option<usize> {
-        let name = &self.item().name;
-        let is_left_pending = !self.sequence.has_passed_own_tests(name);
-
-        (self.current.item + 1..self.items.len()).find(|&next| {
-            let needs_this_stage = self.sequence.needs(&self.items[next].name, name);
-            !(is_left_pending && needs_this_stage)
-        })
-    }
-
-    fn previous(&mut self) -> Vec<Effect> {
-        if let Some(pass) = &self.passed
-            && pass.moved
-        {
-            let item = pass.item;
-            return self.go(item);
-        }
-        if self.current.item > 0 {
-            return self.go(self.current.item - 1);
-        }
-        self.notice = Some(Notice::info("This is the first exercise."));
-        Vec::new()
-    }
-
     fn everything(&mut self) {
         match &self.passed {
             Some(pass) if pass.moved => {
@@ -334,16 +301,13 @@ impl Session {
         }
     }
 
-    /// Opens the explanation at its end, where the answer follows the question.
+    /// Opens the explanation at its end, where the answer follows the question, if it has one.
     fn show_answer(&mut self) {
-        let Some(pass) = self
-            .passed
-            .as_ref()
-            .filter(|pass| pass.after.answer.is_some())
-        else {
-            self.notice = Some(Notice::info("There is no answer to show here."));
+        let Some(pass) = &self.passed else { return };
+        if pass.after.answer.is_none() {
             return;
-        };
+        }
+
         let title = format!("Explanation of {}", self.items[pass.item].name);
         self.open_pager(Source::Answer(pass.after.with_answer()), title);
 
@@ -351,16 +315,6 @@ impl Session {
         if let Some(Overlay::Pager(pager)) = &mut self.overlay {
             pager.scroll(Key::End, page);
         }
-    }
-
-    /// Starts a recheck, or cancels the one in progress.
-    fn check_key(&mut self) -> Vec<Effect> {
-        if matches!(self.work, Work::Checking { .. }) {
-            self.work = Work::Idle;
-            self.notice = Some(Notice::info("Check canceled."));
-            return vec![Effect::Cancel];
-        }
-        self.check()
     }
 
     /// Returns the location of the first error or failed test. Missing code doesn't count.

@@ -273,18 +273,16 @@ fn is_allowed_in_interview(action: Action) -> bool {
     match action {
         Action::Hint
         | Action::Next
-        | Action::Previous
         | Action::Join
         | Action::List
         | Action::Run
         | Action::Focus
         | Action::ShowOutput
         | Action::Everything
-        | Action::Answer
         | Action::RealCheck
         | Action::Inspect
         | Action::Open
-        | Action::GoToSaved
+        | Action::GoTo
         | Action::Continue
         | Action::Help
         | Action::Quit
@@ -300,8 +298,6 @@ fn is_allowed_in_interview(action: Action) -> bool {
         | Action::QueueReview
         | Action::ResumeSchedule
         | Action::Quiz
-        | Action::PlanTask
-        | Action::Mock
-        | Action::Check => false,
+        | Action::PlanTask => false,
     }
 }

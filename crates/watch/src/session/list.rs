@@ -10,7 +10,7 @@ use crate::keybindings::Key;
 /// The exercises that the list can show.
 pub struct Searchable<'a> {
     listed: &'a [Item],
-    /// The rest of the course, which only appears in search results, unless it is unfinished.
+    /// The rest of the course, including the skipped exercises.
     unlisted: &'a [Item],
     sequence: &'a Sequence,
     unfinished: &'a [Unfinished],
@@ -20,6 +20,23 @@ impl<'a> Searchable<'a> {
     /// Returns how far the learner got with an item, if they have started it.
     pub(crate) fn started(&self, item: &Item) -> Option<&'a Unfinished> {
         self.unfinished.iter().find(|it| it.name == item.name)
+    }
+
+    /// Returns the word that a search for an item's status matches.
+    fn status(&self, item: &Item) -> &'static str {
+        if self.sequence.is_done(&item.name) {
+            "done"
+        } else if item.is_skipped {
+            "skipped"
+        } else if self.started(item).is_some() {
+            "started"
+        } else {
+            "pending"
+        }
+    }
+
+    fn all(&self) -> impl Iterator<Item = (usize, &'a Item)> + use<'a> {
+        self.listed.iter().chain(self.unlisted).enumerate()
     }
 }
 
@@ -40,6 +57,28 @@ impl Session {
         Effect::LoadAgenda(Purpose::Refresh)
     }
 
+    /// Returns the open list's query and selection, which outlast a new listing.
+    pub(super) fn list_position(&self) -> Option<(String, String)> {
+        let Some(Overlay::List(list)) = &self.overlay else {
+            return None;
+        };
+        Some((list.query.clone(), self.listed(list.chosen()?).name.clone()))
+    }
+
+    /// Opens the list again if a new listing has closed it.
+    pub(super) fn reopen_list(&mut self) {
+        let Some((query, selected)) = self.list_to_reopen.take() else {
+            return;
+        };
+        let items = self.searchable();
+        let selected = items.all().find(|(_, item)| item.name == selected);
+
+        let mut list = List::new(&items, self.current.item);
+        list.query = query;
+        list.refresh(&items, selected.map(|(index, _)| index));
+        self.overlay = Some(Overlay::List(list));
+    }
+
     /// Brings the list up to date with the agenda, if it is open.
     pub(super) fn refresh_list(&mut self) {
         if let Some(Overlay::List(list)) = &self.overlay {
@@ -50,24 +89,9 @@ impl Session {
     }
 }
 
-/// Which exercises the list shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Show {
-    /// All exercises.
-    All,
-    /// Only completed exercises.
-    Done,
-    /// Only pending exercises.
-    Pending,
-    /// Only the pending exercises that have been started.
-    Started,
-}
-
-/// The list's filter, search query and selection.
+/// The list's search query and selection.
 #[derive(Clone, Debug)]
 pub struct List {
-    /// The status filter.
-    pub show: Show,
     /// The search query, which may be empty.
     pub query: String,
     /// Whether typed characters go to the query.
@@ -92,15 +116,16 @@ pub enum Picked {
     Item(usize),
     /// This item is to be reset, if the learner confirms that.
     Reset(usize),
+    /// This item is to be skipped, or no longer skipped.
+    Skip(usize),
     /// The last operation is to be undone.
     Undo,
 }
 
 impl List {
-    /// Creates an unfiltered list with `current` selected.
+    /// Creates a list with `current` selected.
     pub fn new(items: &Searchable<'_>, current: usize) -> Self {
         let mut list = Self {
-            show: Show::All,
             query: String::new(),
             typing: false,
             selected: 0,
@@ -151,20 +176,12 @@ impl List {
             ' ' => return self.key(Key::PageDown, items, page),
             'q' | 'Q' | 'l' => return Picked::Back,
             'x' => return self.chosen().map_or(Picked::Nothing, Picked::Reset),
+            's' => return self.chosen().map_or(Picked::Nothing, Picked::Skip),
             'u' => return Picked::Undo,
             '/' => self.typing = true,
-            'd' => self.toggle(Show::Done, items),
-            'p' => self.toggle(Show::Pending, items),
-            's' => self.toggle(Show::Started, items),
             _ => {}
         }
         Picked::Nothing
-    }
-
-    fn toggle(&mut self, show: Show, items: &Searchable<'_>) {
-        let kept = self.chosen();
-        self.show = if self.show == show { Show::All } else { show };
-        self.refresh(items, kept);
     }
 
     fn search(&mut self, items: &Searchable<'_>, change: impl FnOnce(&mut String)) {
@@ -173,7 +190,7 @@ impl List {
         self.refresh(items, kept);
     }
 
-    pub(super) fn chosen(&self) -> Option<usize> {
+    pub(crate) fn chosen(&self) -> Option<usize> {
         self.visible.get(self.selected).copied()
     }
 
@@ -185,34 +202,40 @@ impl List {
             .split_whitespace()
             .map(str::to_lowercase)
             .collect();
-        let listed = items.listed;
-
-        self.visible.clear();
-        for (index, item) in listed.iter().chain(items.unlisted).enumerate() {
-            // An exercise outside the learner's list only appears in a search, or once it's started.
-            let is_offered =
-                index < listed.len() || !words.is_empty() || items.started(item).is_some();
-            let has_status = match self.show {
-                Show::All => true,
-                Show::Done => items.sequence.is_done(&item.name),
-                Show::Pending => !items.sequence.is_done(&item.name),
-                Show::Started => items.started(item).is_some(),
-            };
-            if is_offered && has_status && words.iter().all(|word| item.mentions(word)) {
-                self.visible.push(index);
+        let is_visible = |&(index, item): &(usize, &Item)| {
+            let status = items.status(item);
+            if words.is_empty() {
+                // An exercise outside the roadmap appears once it is passed, skipped or started.
+                let is_own = index < items.listed.len() || item.place.is_some();
+                return is_own || status != "pending";
             }
-        }
-
-        // Keep the selection among the learner's own exercises, which come first, if any are visible.
-        let listed_rows = self.visible.partition_point(|&index| index < listed.len());
-        let selectable_rows = if listed_rows > 0 {
-            listed_rows
-        } else {
-            self.visible.len()
+            words
+                .iter()
+                .all(|word| item.mentions(word) || word == status)
         };
 
-        let selected_item = selected_item.unwrap_or(0);
-        let row = self.visible.partition_point(|&index| index < selected_item);
+        // The learner's own exercises come first.
+        let order = |&(index, item): &(usize, &Item)| {
+            (
+                item.place.as_ref().map_or(usize::MAX, |place| place.order),
+                index,
+            )
+        };
+        let mut visible: Vec<_> = items.all().filter(is_visible).collect();
+        visible.sort_by_key(order);
+
+        let selected = items.all().nth(selected_item.unwrap_or(0));
+        let selected_order = selected.as_ref().map(order);
+        let row = visible.partition_point(|row| Some(order(row)) < selected_order);
+
+        // A search keeps the selection among the learner's own exercises, if it finds any.
+        let own_rows = visible.partition_point(|(_, item)| item.place.is_some());
+        let selectable_rows = if own_rows > 0 && !words.is_empty() {
+            own_rows
+        } else {
+            visible.len()
+        };
         self.selected = row.min(selectable_rows.saturating_sub(1));
+        self.visible = visible.into_iter().map(|(index, _)| index).collect();
     }
 }

@@ -13,6 +13,7 @@ mod inspect;
 mod interview;
 mod layout;
 mod list;
+mod moving;
 mod opening;
 mod own_main;
 mod pager;
@@ -47,7 +48,7 @@ pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Kind, Reload
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use layout::Layout;
-pub use list::{List, Picked, Show};
+pub use list::{List, Picked};
 pub(crate) use pager::unstyled;
 pub use pager::{Document, Pager, Search, Source};
 pub use reset::ResetSize;
@@ -128,6 +129,8 @@ pub enum Question {
     SkipAhead(String),
     /// Undo an operation, although it is old or work has followed it.
     Undo { text: String },
+    /// Leave an exercise that hasn't passed, either for later or by skipping it.
+    MoveOn,
     /// End or leave the mock interview.
     Leave,
     /// Show a hint during a mock interview.
@@ -158,6 +161,8 @@ pub struct Session {
     pub(super) sequence: Sequence,
     /// The rest of the course.
     pub(super) unlisted: Vec<Item>,
+    /// The query and the selection of the list, while the exercises are being listed again.
+    list_to_reopen: Option<(String, String)>,
     pub(super) has_editor: bool,
     pub(super) current: Current,
     pub(super) advance: bool,
@@ -242,6 +247,7 @@ impl Session {
             items: Vec::new(),
             sequence: Sequence::default(),
             unlisted: Vec::new(),
+            list_to_reopen: None,
             has_editor: start.has_editor,
             current: Current::default(),
             advance: start.advance,
@@ -303,7 +309,10 @@ impl Session {
             Event::SavedElsewhere(item) => return self.saved_elsewhere(item),
             Event::SavedUnlisted(name) => self.offer_switch(name),
             Event::SavedProject { project, stage } => return self.saved_project(&project, stage),
-            Event::Unlisted(items) => self.unlisted = items,
+            Event::Unlisted(items) => {
+                self.unlisted = items;
+                self.reopen_list();
+            }
             Event::Added(item) => {
                 self.unlisted.retain(|other| other.name != item.name);
                 self.items.push(*item);
@@ -372,7 +381,10 @@ impl Session {
         self.current.has_new_save = false;
         self.current.hint_dismissed = true;
 
+        // The list stays open, because the reset or the undo may have been made from there.
+        let list = self.overlay.take_if(|it| matches!(it, Overlay::List(_)));
         self.show_verdict();
+        self.overlay = list.or(self.overlay.take());
         self.judge()
     }
 
@@ -435,6 +447,7 @@ impl Session {
 
     /// Replaces the exercises, and goes to the listing's current one.
     fn show_listing(&mut self, listing: Listing) -> Vec<Effect> {
+        self.list_to_reopen = self.list_position();
         self.items = listing.items;
         self.sequence = listing.sequence;
         self.farewell = listing.farewell;

@@ -11,10 +11,12 @@ use super::{Effect, Session};
 pub struct Stage {
     /// The project's name.
     pub project: String,
-    /// The stage's position in the project, counted from 1. A side stage has none.
-    pub number: Option<usize>,
-    /// The number of stages in the project.
-    pub total: usize,
+    /// The stage's number among the project's stages on the learner's roadmap, and their total.
+    pub position: Option<(usize, usize)>,
+    /// Whether it is the first stage of the whole project.
+    pub is_first: bool,
+    /// Whether it is the last stage of the whole project.
+    pub is_last: bool,
     /// The names of the stages that pass along with it, through its regression tests.
     pub earlier: Vec<String>,
     /// Whether the learner has put its project first.

@@ -72,17 +72,8 @@ impl Session {
         let notice = Notice::info(format!(
             "{saved} has changed, but the current exercise is {current}."
         ));
-        self.notice = Some(notice.press(Action::GoToSaved, &format!("to switch to {saved}")));
+        self.notice = Some(notice.press(Action::GoTo, &format!("to switch to {saved}")));
         self.current.elsewhere = Some(saved);
-    }
-
-    /// Switches to the exercise that was just saved, or else to the stage that failed its check.
-    pub(super) fn go_to_saved(&mut self) -> Vec<Effect> {
-        let saved = self.current.elsewhere.take();
-        let failed = self.failed_check().map(|it| it.verdict.exercise.clone());
-        saved
-            .or(failed)
-            .map_or_else(Vec::new, |name| self.open_exercise(name))
     }
 
     pub(super) fn unreadable(&mut self, why: Notice) -> Vec<Effect> {

@@ -12,9 +12,8 @@ use std::fs;
 use backlings_base::fs_util::{list_files, write};
 use backlings_course::FULL_ROADMAP;
 use backlings_progress::{Direction, OperationKind, Store};
-use backlings_study::week::next_exercises;
 use backlings_study::{Sequence, current_names, follow_sequence};
-use backlings_workspace::{rewind, setup};
+use backlings_workspace::{planning, rewind, setup};
 use seeded::Rng;
 
 use crate::keybindings::Key;
@@ -161,7 +160,12 @@ impl Model {
             Step::Undo => drop(learner.reverse(Direction::Undo)),
             Step::Redo => drop(learner.reverse(Direction::Redo)),
             Step::Check => self.watching.check(),
-            Step::GoOn => self.watching.press(Key::Char('n')),
+            Step::GoOn => {
+                self.watching.press(Key::Char('n'));
+                if self.watching.session.overlay.is_some() {
+                    self.watching.press(Key::Char('n'));
+                }
+            }
             Step::Restart => self.watching.restart(),
             Step::Merge => self.merge(rng),
             Step::Open(name) => self.watching.open(name),
@@ -231,8 +235,9 @@ impl Model {
     fn assert_next_step_is_open(&self) {
         let learner = self.learner();
         let progress = learner.progress();
-        let next_steps = next_exercises(&learner.context.course, progress);
-        let Some(next) = next_steps.first() else {
+        let context = &learner.context;
+        let agenda = planning::agenda(&context.workspace, &context.course, &context.store).unwrap();
+        let Some(next) = agenda.week().and_then(|week| week.next_exercise()) else {
             let is_over = |name: &&str| progress.has_passed_own_tests(name);
             let sequence = Sequence::of(&learner.context.course, progress);
             let mut names = EXERCISES
@@ -242,7 +247,7 @@ impl Model {
             return;
         };
 
-        let index = STAGES.iter().position(|stage| stage == next).unwrap_or(0);
+        let index = STAGES.iter().position(|stage| *stage == next).unwrap_or(0);
         if progress.is_waiting(next) {
             return;
         }

@@ -1,12 +1,13 @@
 //! Renders the agenda: in full on request, and otherwise only what is due, below the verdict.
 
 use backlings_base::text::{self, count, minutes};
-use backlings_study::agenda::{Agenda, NextTask, Work};
+use backlings_study::agenda::{Agenda, Focus, NextTask};
 use backlings_ui::layout::{Layout, Priority, list_within};
-use backlings_ui::{Mark, Tone, agenda as words, week};
+use backlings_ui::week::{self, View};
+use backlings_ui::{Mark, Style, Tone, agenda as words, recap};
 
 use super::line::justify;
-use crate::keybindings::{Action, Key, key_name, name};
+use crate::keybindings::{Action, key_name};
 use crate::session::{AgendaPanel, Session};
 
 /// In a wider list, the minutes would be too far from their titles.
@@ -25,7 +26,7 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     }
 
     if session.agenda_panel == AgendaPanel::Reminder {
-        let panel = panel(session, agenda).fit(usize::MAX);
+        let panel = reminder(session, agenda);
         if panel.len() <= rows {
             return panel;
         }
@@ -41,71 +42,69 @@ pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
 }
 
 /// Whether work is due, and the learner has just come back or reached a milestone.
-pub(super) fn is_reminding(session: &Session) -> bool {
+fn is_reminding(session: &Session) -> bool {
     let is_milestone = session.passed.as_ref().is_some_and(|it| it.is_milestone);
     let is_good_time = session.agenda_panel == AgendaPanel::Reminder || is_milestone;
     is_good_time && session.agenda.as_ref().and_then(words::due).is_some()
 }
 
-/// Renders the week and everything that the learner can start, for when they ask for the agenda.
+/// Renders what `backlings progress` says about the week, and everything that the learner can start.
 pub(super) fn requested(session: &Session, agenda: &Agenda, rows: usize) -> Vec<String> {
+    let style = &session.style;
     let width = session.size.width.min(MAX_WIDTH);
-    let panel_rows = panel(session, agenda).fit(rows * 2 / 5).len();
-    let mut lines = week::lines(
-        agenda,
-        width,
-        rows.saturating_sub(panel_rows),
-        &session.style,
-    );
 
-    // The panel is of no use without an entry below its title.
-    match rows.saturating_sub(lines.len()) {
-        0 | 1 => lines.extend(brief(session, agenda)),
-        room => lines.extend(panel(session, agenda).fit(room)),
+    let mut layout = match &agenda.focus {
+        Focus::Finished { recap, .. } => recap::layout(recap, agenda, width, style),
+        Focus::Week(_) | Focus::Interview { .. } => next_steps(agenda, width, style),
+    };
+    layout.gap();
+    for entry in entries(session, agenda) {
+        entry.add_to(&mut layout, session);
     }
-    lines
+    layout.fit(rows)
 }
 
-/// Lays out the agenda. Entries that aren't due only appear if the learner asked for it.
-fn panel(session: &Session, agenda: &Agenda) -> Layout {
-    let is_requested = session.agenda_panel == AgendaPanel::Requested;
+fn next_steps(agenda: &Agenda, width: usize, style: &Style) -> Layout {
+    let view = View::of(agenda, style);
+    let paragraph = |tone, text: &str| {
+        let lines = text::wrap(text, width, "", "");
+        let lines = lines.iter().filter(|line| !line.is_empty());
+        lines.map(|line| style.paint(tone, line)).collect()
+    };
 
     let mut layout = Layout::default();
-    layout.gap();
-    layout.add(Priority::Required, vec![panel_title(session, agenda)]);
+    let map = agenda.week().and_then(|week| week::map(week, width, style));
+    layout.add(Priority::High, Vec::from_iter(map));
+    layout.add(Priority::Required, paragraph(Tone::Strong, &view.heading));
+    layout.add(Priority::Required, paragraph(Tone::Info, &view.facts));
 
-    for entry in entries(session, agenda) {
-        let Some(text) = entry.text else { continue };
-        if !entry.is_due && !is_requested {
-            continue;
-        }
-
-        let priority = match entry.action {
-            _ if entry.is_due => Priority::High,
-            Action::List => Priority::High,
-            Action::Join | Action::ResumeSchedule => Priority::Medium,
-            _ => Priority::Low,
-        };
-        let key = session.style.strong(Tone::Info, key_name(entry.action));
-        layout.add(priority, vec![format!("  {key}  {text}")]);
+    for (priority, line) in view.item_lines(width.saturating_sub(2), style) {
+        layout.add(priority, vec![format!("  {line}")]);
     }
+    layout.add(
+        Priority::Medium,
+        paragraph(Tone::Info, &view.untouched_note()),
+    );
+    layout.add(Priority::Low, paragraph(Tone::Dim, &view.why));
     layout
 }
 
-fn panel_title(session: &Session, agenda: &Agenda) -> String {
+/// Renders what is due, for a learner who has just come back.
+fn reminder(session: &Session, agenda: &Agenda) -> Vec<String> {
     let style = &session.style;
-    let width = session.size.width;
+    let title = style.strong(Tone::Info, "Today");
+    let hide = style.paint(Tone::Dim, "Esc hide");
 
-    let mut title = style.strong(Tone::Info, "Today");
-    let mut key = name(Key::Escape);
-    if session.agenda_panel == AgendaPanel::Requested {
-        title += &format!(" {} {}", style.mark(Mark::Dot), words::standing(agenda));
-        key = key_name(Action::Agenda);
+    let mut layout = Layout::default();
+    layout.gap();
+    layout.add(
+        Priority::Required,
+        vec![justify(&title, &hide, session.size.width, style)],
+    );
+    for entry in entries(session, agenda).iter().filter(|entry| entry.is_due) {
+        entry.add_to(&mut layout, session);
     }
-
-    let hide = style.paint(Tone::Dim, format!("{key} hide"));
-    let title = style.cut(&title, width.saturating_sub(text::width(&hide) + 2));
-    justify(&title, &hide, width, style)
+    layout.fit(usize::MAX)
 }
 
 /// A row of the panel.
@@ -116,8 +115,27 @@ struct Entry {
     is_due: bool,
 }
 
+impl Entry {
+    fn add_to(&self, layout: &mut Layout, session: &Session) {
+        let Some(text) = &self.text else { return };
+        let priority = match self.action {
+            _ if self.is_due => Priority::High,
+            Action::List | Action::GoTo => Priority::High,
+            Action::Join | Action::ResumeSchedule => Priority::Medium,
+            _ => Priority::Low,
+        };
+        let key = session.style.strong(Tone::Info, key_name(self.action));
+        layout.add(priority, vec![format!("  {key}  {text}")]);
+    }
+}
+
 fn entries(session: &Session, agenda: &Agenda) -> [Entry; 7] {
     [
+        Entry {
+            action: Action::GoTo,
+            text: session.destination().map(|name| format!("Go to {name}")),
+            is_due: false,
+        },
         Entry {
             action: Action::ResumeSchedule,
             text: agenda.minutes_behind().map(|_| RESUME.to_string()),
@@ -148,11 +166,6 @@ fn entries(session: &Session, agenda: &Agenda) -> [Entry; 7] {
             text: skip_ahead(session, agenda),
             is_due: false,
         },
-        Entry {
-            action: Action::Mock,
-            text: mock_practice(agenda),
-            is_due: false,
-        },
     ]
 }
 
@@ -162,15 +175,6 @@ fn skip_ahead(session: &Session, agenda: &Agenda) -> Option<String> {
     }
     let stage = agenda.stage_ahead()?;
     Some(format!("Stuck on the project? Skip ahead to {stage}"))
-}
-
-fn mock_practice(agenda: &Agenda) -> Option<String> {
-    let next_task = agenda.tasks.first();
-    if next_task.is_some_and(|task| matches!(task.work, Work::Mock(_))) {
-        return None;
-    }
-    let mock = agenda.mock.as_ref()?;
-    Some(format!("Practice with a {}", words::mock(mock)))
 }
 
 fn unfinished(agenda: &Agenda, width: usize) -> Option<String> {

@@ -161,6 +161,11 @@ fn question_text(session: &Session, question: &Question) -> String {
                  count as passed. Your code will be saved, and u undoes the switch. (y/n)",
             paths::shown(&session.item().path)
         ),
+        Question::MoveOn => format!(
+            "You haven't passed {} yet. Leave it for later, or skip it? A skip doesn't count as a \
+             pass, and u undoes it. (n/s)",
+            session.item().name
+        ),
         Question::SkipAhead(stage) => skip_ahead_question(session, stage),
         Question::CopyEdit(note) => Notice::note(note).text,
         Question::Leave => {

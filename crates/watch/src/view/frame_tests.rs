@@ -64,17 +64,3 @@ fn q_and_escape_close_the_agenda() {
         assert_eq!(play.session.agenda_panel, AgendaPanel::Closed);
     }
 }
-
-#[test]
-fn an_empty_filter_names_the_key_that_turns_it_off() {
-    for (key, is_done) in [("s", false), ("d", false), ("p", true)] {
-        let mut play = TestSession::new(&[is_done]);
-        play.keys("l");
-        play.keys(key);
-        let screen = play.screen();
-        assert!(screen.contains(&format!("Press {key} to")), "{screen}");
-
-        play.keys(key);
-        assert!(play.screen().contains("All about a"));
-    }
-}

@@ -1,9 +1,8 @@
-//! Renders the header: the exercise's name, its place in the sequence and an interview's clock.
+//! Renders the header: the exercise's name, its status, the count and an interview's clock.
 
 use std::time::Duration;
 
 use backlings_base::text;
-use backlings_study::Completion;
 use backlings_ui::{Mark, Tone, bar};
 
 use super::line::{GAP, justify, rule};
@@ -17,7 +16,7 @@ const LOW_ON_TIME: Duration = Duration::from_secs(5 * 60);
 const MIN_TITLE_WIDTH: usize = 12;
 
 /// The most columns that the progress bar and its numbers take next to the path.
-const SHORT_BAR_WIDTH: usize = 30;
+const SHORT_BAR_WIDTH: usize = 44;
 
 /// Renders the header. In the small frame, that is the path and the count, and the title if it gets a row.
 pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
@@ -111,10 +110,10 @@ impl<'a> Header<'a> {
             return clock;
         }
 
-        let Completion { done, total } = self.session.sequence.completion();
-        let numbers = format!("{done}/{total}");
-        if text::width(&numbers) + " steps done".len() <= room {
-            bar::bar(done, total, room.min(SHORT_BAR_WIDTH), &self.session.style)
+        let steps = self.session.sequence.completion();
+        let numbers = format!("{}/{}", steps.done, steps.total);
+        if text::width(&steps.to_string()) <= room {
+            bar::bar(steps, room.min(SHORT_BAR_WIDTH), &self.session.style)
         } else if text::width(&numbers) + " done".len() <= room {
             numbers + " done"
         } else {
@@ -127,11 +126,11 @@ impl<'a> Header<'a> {
         let name = style.paint(Tone::Strong, &self.item.name);
         let right = self
             .clock()
-            .unwrap_or_else(|| style.paint(Tone::Dim, self.position()));
+            .unwrap_or_else(|| style.paint(Tone::Dim, self.facts()));
         justify(&name, &right, self.session.size.width, style)
     }
 
-    /// Renders the course and the topic on the left, and the learner's position on the right.
+    /// Renders the course and the topic on the left, and the learner's pace on the right.
     fn breadcrumb_line(&self) -> String {
         let session = self.session;
         let style = &session.style;
@@ -149,15 +148,8 @@ impl<'a> Header<'a> {
         }
         let breadcrumb = format!("{course} {dot} {}", self.item.topic);
 
-        let mut right = format!("{} {}", self.unit(), self.position());
-        if let Some(schedule_status) = session.shown_schedule_status() {
-            let with_schedule = format!("{schedule_status} {dot} {right}");
-            let fits = text::width(&breadcrumb) + "  ".len() + text::width(&with_schedule) <= width;
-            if fits {
-                right = with_schedule;
-            }
-        }
-        justify(&breadcrumb, &style.paint(Tone::Dim, right), width, style)
+        let pace = session.shown_schedule_status().unwrap_or_default();
+        justify(&breadcrumb, &style.paint(Tone::Dim, pace), width, style)
     }
 
     fn title_line(&self) -> String {
@@ -179,7 +171,7 @@ impl<'a> Header<'a> {
         )
     }
 
-    /// Lists the exercise's status, language, difficulty or part, and duration.
+    /// Lists the exercise's status, stage, language, difficulty or part, and duration.
     fn facts(&self) -> String {
         let session = self.session;
         let item = self.item;
@@ -193,14 +185,23 @@ impl<'a> Header<'a> {
             }
         } else if session.sequence.is_waiting(&item.name) {
             facts.push("waiting".to_string());
+        } else if item.is_skipped {
+            facts.push("skipped".to_string());
+        }
+        if let Some((number, total)) = item.stage().and_then(|stage| stage.position) {
+            facts.push(format!("stage {number}/{total}"));
+        } else if !session.sequence.counts(&item.name) {
+            facts.push("optional".to_string());
         }
         if let Some(language) = item.other_language {
             facts.push(format!("in {language}"));
         }
 
         let steps = session.sequence.steps_of(&item.name);
-        if self.current_part.is_some() && steps.len() > 1 {
-            let step = self.step();
+        if let Some(part) = self.current_part
+            && steps.len() > 1
+        {
+            let step = part.min(steps.len());
             facts.push(format!("part {step}/{}", steps.len()));
             facts.push(format!("{} min", steps[step - 1].minutes));
         } else {
@@ -224,36 +225,8 @@ impl<'a> Header<'a> {
         let seconds = left.as_secs();
         let clock = style.strong(tone, format!("{}:{:02} left", seconds / 60, seconds % 60));
 
-        let position = format!("{} {}", style.mark(Mark::Dot), self.position());
+        let dot = style.mark(Mark::Dot);
+        let position = format!("{dot} {}/{}", self.index + 1, self.session.items.len());
         Some(format!("{clock} {}", style.paint(Tone::Dim, position)))
-    }
-
-    fn position(&self) -> String {
-        let sequence = &self.session.sequence;
-        let total = sequence.completion().total;
-        // The passed parts of skipped exercises count as earlier steps.
-        let left_out = total - sequence.steps().len();
-        match sequence.position(&self.item.name) {
-            Some(first) => format!("{}/{total}", left_out + first + self.step()),
-            None => "(extra)".into(),
-        }
-    }
-
-    /// Returns which of the exercise's own steps the learner is at, counted from 1.
-    fn step(&self) -> usize {
-        let steps = self.session.sequence.steps_of(&self.item.name).len();
-        self.current_part.map_or(steps, |number| number.min(steps))
-    }
-
-    /// Names what the position counts.
-    fn unit(&self) -> &'static str {
-        let sequence = &self.session.sequence;
-        let has_steps = !sequence.steps_of(&self.item.name).is_empty();
-        let has_parts = sequence.steps().iter().any(|step| step.part.is_some());
-        if has_steps && has_parts {
-            "step"
-        } else {
-            "exercise"
-        }
     }
 }

@@ -1,44 +1,45 @@
-//! Renders the help screen from the tables of key bindings.
+//! Renders the help screen: the everyday keys, and the others that apply right now.
 
 use backlings_base::text;
-use backlings_ui::{Style, Tone};
+use backlings_ui::Tone;
 
-use crate::keybindings::{MAIN, OTHERS, name};
+use crate::keybindings::{Binding, EVERYDAY, OCCASIONAL, key_name};
+use crate::session::Session;
 
-pub(super) fn lines(width: usize, style: &Style) -> Vec<String> {
-    const KEYS_WIDTH: usize = 16;
-    const OWN_INPUT: &str = "In a code exercise, add a `main` function (Rust, Go) or an \
-        `if __name__ == \"__main__\":` block (Python). It runs after the tests on every save.";
+const KEY_WIDTH: usize = 5;
+/// The width of a key with its description. A terminal that has room for two gets two columns.
+const COLUMN_WIDTH: usize = 40;
 
-    let describe_keys = |keys: &str, help: &str| {
-        let keys = style.paint(Tone::Info, text::pad(keys, KEYS_WIDTH));
-        let indent = format!("  {:KEYS_WIDTH$} ", "");
-        text::wrap(help, width, &format!("  {keys} "), &indent)
-    };
+pub(super) fn lines(session: &Session) -> Vec<String> {
+    let is_enabled = |binding: &&Binding| !session.is_disabled(binding.action);
+    let everyday: Vec<_> = EVERYDAY.iter().filter(is_enabled).collect();
+    let mut occasional: Vec<_> = OCCASIONAL.iter().filter(is_enabled).collect();
+    occasional.retain(|binding| session.applies(binding.action));
 
-    let mut lines = Vec::new();
-    for (title, bindings) in MAIN {
-        lines.push(style.paint(Tone::Strong, title));
-        for binding in *bindings {
-            let names: Vec<String> = binding.keys.iter().map(|&key| name(key)).collect();
-            lines.extend(describe_keys(&names.join(" "), binding.help));
-        }
-        lines.push(String::new());
+    let mut lines = table(session, &everyday);
+    if !occasional.is_empty() {
+        lines.push(session.style.paint(Tone::Strong, "Right now"));
+        lines.extend(table(session, &occasional));
     }
-
-    lines.push(style.paint(Tone::Strong, "Trying your own input"));
-    lines.extend(text::wrap(OWN_INPUT, width, "  ", "  "));
-    lines.push(String::new());
-
-    for (title, entries) in OTHERS {
-        lines.push(style.paint(Tone::Strong, title));
-        for (keys, help) in *entries {
-            lines.extend(describe_keys(keys, help));
-        }
-        lines.push(String::new());
-    }
-
-    // No blank line follows the last group.
-    lines.pop();
     lines
+}
+
+fn table(session: &Session, bindings: &[&Binding]) -> Vec<String> {
+    let columns = (session.size.width / COLUMN_WIDTH).clamp(1, 2);
+    let mut rows = vec![String::new(); bindings.len().div_ceil(columns)];
+
+    for column in bindings.chunks(rows.len()) {
+        for (row, binding) in rows.iter_mut().zip(column) {
+            if !row.is_empty() {
+                *row = text::pad(row, COLUMN_WIDTH);
+            }
+            let key = text::pad(&key_name(binding.action), KEY_WIDTH);
+            *row += &format!(
+                "  {} {}",
+                session.style.paint(Tone::Info, key),
+                binding.help
+            );
+        }
+    }
+    rows
 }

@@ -20,8 +20,8 @@ impl Rows {
     }
 }
 
-/// Renders as many of the offers as fit in one sentence. Each is a key and its purpose, as in "y for
-/// the answer". The row gives way to a hint, a question or a notice that names its own keys.
+/// Renders as many of the offers as fit in one sentence. Each is a key and its purpose, as in "t for
+/// the chapter". The row gives way to a hint, a question or a notice that names its own keys.
 pub(super) fn line(session: &Session, offers: &[String]) -> Option<String> {
     if is_taken(session) {
         return None;

@@ -25,7 +25,6 @@ mod transcript;
 use std::borrow::Cow;
 
 use backlings_base::text;
-use backlings_study::Completion;
 use backlings_ui::{Tone, bar};
 
 use crate::keybindings::{self, Action, FOOTER};
@@ -79,8 +78,8 @@ fn footer(session: &Session, rows: usize) -> Vec<String> {
     let style = &session.style;
     let width = session.size.width;
 
-    let Completion { done, total } = session.sequence.completion();
-    let mut lines = vec![rule(session), bar::bar(done, total, width, style)];
+    let steps = session.sequence.completion();
+    let mut lines = vec![rule(session), bar::bar(steps, width, style)];
 
     lines.extend(file::lines(session));
     if session.watching.is_some()
@@ -121,12 +120,14 @@ fn key_line(session: &Session, width: usize) -> String {
     // These keys go at the far end, where they can't move the others.
     let mut extra_keys = extra_keys(session);
 
-    // Of the usual keys, only the one that is needed least makes room for a second extra key.
+    // Of the usual keys, only the two that are needed least make room for a second extra key.
     let fits = |left: &[(String, &str)], right: &[(String, &str)]| {
         keys_width(left) + "  ".len() + keys_width(right) <= width
     };
-    if extra_keys.len() > 1 && !fits(&usual_keys, &extra_keys) {
-        usual_keys.retain(|(key, _)| *key != keybindings::key_name(Action::Reset));
+    for action in [Action::Agenda, Action::Reset] {
+        if extra_keys.len() > 1 && !fits(&usual_keys, &extra_keys) {
+            usual_keys.retain(|(key, _)| *key != keybindings::key_name(action));
+        }
     }
     while extra_keys.len() > 1 && !fits(&usual_keys, &extra_keys) {
         extra_keys.pop();
@@ -142,12 +143,8 @@ fn extra_keys(session: &Session) -> Vec<(String, &'static str)> {
     let key = |action, label| (keybindings::key_name(action), label);
 
     let mut keys = Vec::from_iter(displaced_offer(session));
-    if agenda::is_reminding(session) {
-        keys.push(key(Action::Agenda, "today"));
-    }
-
     if session.offers_review() {
-        keys.push(key(Action::QueueReview, "review soon"));
+        keys.push(key(Action::QueueReview, "review"));
     } else if session.current.focus.is_some() {
         keys.push(key(Action::Focus, "unfocus"));
     } else if let Some(label) = session.item().briefing() {
@@ -198,6 +195,13 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
             return Some(vec![
                 ("p", "reset this part"),
                 ("y", "start over"),
+                ("any other key", "cancel"),
+            ]);
+        }
+        Question::MoveOn => {
+            return Some(vec![
+                ("n", "leave for later"),
+                ("s", "skip"),
                 ("any other key", "cancel"),
             ]);
         }

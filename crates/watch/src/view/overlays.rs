@@ -7,7 +7,7 @@ use backlings_ui::{Mark, Style, Tone, sanitize};
 use super::line::{fit_keys, justify};
 use super::notice;
 use super::status::status;
-use crate::session::{Document, List, Notice, Pager, Search, Session, Show, unstyled};
+use crate::session::{Document, List, Notice, Pager, Search, Session, unstyled};
 
 /// In a narrower list, the status and the difficulty would leave no room for the title.
 const MIN_WIDTH_FOR_FACTS: usize = 60;
@@ -120,7 +120,7 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     let rows = session.page() - message.len();
     let mut lines = list_page(session, list, rows);
     if lines.is_empty() {
-        lines.push(style.paint(Tone::Dim, why_empty(list)));
+        lines.push(style.paint(Tone::Dim, "No matches. Press Esc to clear the search."));
     }
 
     lines.resize(rows, String::new());
@@ -137,28 +137,19 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
             ("Esc".into(), "clear search"),
         ]
     } else {
+        let is_skipped = list
+            .chosen()
+            .is_some_and(|it| session.listed(it).is_skipped);
         vec![
             ("Enter".to_string(), "open"),
             ("/".into(), "search"),
+            ("s".into(), if is_skipped { "unskip" } else { "skip" }),
             ("x".into(), "reset"),
-            ("s".into(), "started"),
-            ("d".into(), "done"),
-            ("p".into(), "pending"),
+            ("u".into(), "undo"),
             ("q".into(), "back"),
         ]
     };
     framed(session, title, lines, fit_keys(keys, width, style))
-}
-
-/// Names the search or the filter that leaves no rows, and the key that turns it off.
-fn why_empty(list: &List) -> &'static str {
-    match list.show {
-        _ if list.typing || !list.query.is_empty() => "No matches. Press Esc to clear the search.",
-        Show::All => "No exercises.",
-        Show::Done => "No completed exercises. Press d to show all.",
-        Show::Pending => "No pending exercises. Press p to show all.",
-        Show::Started => "No unfinished exercises. Press s to show all.",
-    }
 }
 
 /// Renders the question about a reset, or else its outcome and the notice. They take at most half of the
@@ -178,13 +169,7 @@ fn list_message(session: &Session, list: &List) -> Vec<String> {
 }
 
 fn list_title(list: &List, style: &Style) -> String {
-    let what = match list.show {
-        Show::All => "Exercises",
-        Show::Done => "Completed exercises",
-        Show::Pending => "Pending exercises",
-        Show::Started => "Unfinished exercises",
-    };
-    let title = style.strong(Tone::Info, what);
+    let title = style.strong(Tone::Info, "Exercises");
     if !list.typing && list.query.is_empty() {
         return title;
     }
@@ -194,21 +179,15 @@ fn list_title(list: &List, style: &Style) -> String {
     format!("{title}  / {query}{cursor}")
 }
 
-/// Counts what is done or, in a filtered list, what was found.
+/// Counts what is done or, in a search, what was found.
 fn list_counts(session: &Session, list: &List) -> String {
-    if list.show == Show::All && list.query.is_empty() {
-        let completion = session.sequence.completion();
-        let done = format!("{} of {} steps done", completion.done, completion.total);
-        return match started_count(session) {
-            0 => done,
-            started => format!("{done}, {started} started"),
-        };
+    if list.query.is_empty() {
+        return session.sequence.completion().to_string();
     }
 
-    // The learner's own exercises come before the rest of the course.
-    let in_list = list
-        .visible
-        .partition_point(|&index| index < session.items.len());
+    let is_own =
+        |&&index: &&usize| index < session.items.len() || session.listed(index).place.is_some();
+    let in_list = list.visible.iter().filter(is_own).count();
     match list.visible.len() - in_list {
         0 => format!("{in_list} found"),
         elsewhere => format!("{in_list} found, and {elsewhere} elsewhere in the course"),
@@ -221,7 +200,9 @@ fn status_width(session: &Session) -> usize {
     let started = started.map(|exercise| exercise.state());
     let done = session.sequence.done.iter();
     let statuses = started.chain(done.map(|name| done_status(session, name)));
-    statuses.map(|it| it.len()).fold("done".len(), usize::max)
+    statuses
+        .map(|it| it.len())
+        .fold("skipped".len(), usize::max)
 }
 
 /// Shows the credit for a completed exercise, so that the list adds up to its count of steps.
@@ -230,14 +211,6 @@ fn done_status(session: &Session, name: &str) -> String {
         0 | 1 => "done".into(),
         parts => PassedParts::new(parts, parts, true).to_string(),
     }
-}
-
-/// Returns the number of exercises that are started but unfinished.
-fn started_count(session: &Session) -> usize {
-    session
-        .agenda
-        .as_ref()
-        .map_or(0, |agenda| agenda.unfinished.len())
 }
 
 /// Renders `page` rows around the selection.
@@ -289,15 +262,10 @@ fn rows<'s>(session: &'s Session, list: &List) -> Vec<Row<'s>> {
     let mut rows = Vec::new();
     let mut last_heading = "";
     for (position, &index) in list.visible.iter().enumerate() {
-        let item = session.listed(index);
-        let is_unlisted = index >= session.items.len();
-        // An extra exercise only gets the heading if there is a week to set it apart from.
-        let is_extra_after_week = session.is_extra(item) && !last_heading.is_empty();
-        let is_outside = is_unlisted || is_extra_after_week;
-        let heading = if is_outside {
-            "Outside your roadmap"
-        } else {
-            &item.weeks
+        let heading = match &session.listed(index).place {
+            Some(place) => &place.heading,
+            None if !session.is_extra(session.listed(index)) => "",
+            None => "Outside your roadmap",
         };
 
         let is_new_heading = !heading.is_empty() && heading != last_heading;
@@ -318,6 +286,8 @@ fn list_line(session: &Session, index: usize, is_selected: bool, name_width: usi
 
     let (mark, status) = if session.is_done(item) {
         (Mark::Passed, done_status(session, &item.name))
+    } else if item.is_skipped {
+        (Mark::Skipped, "skipped".into())
     } else if let Some(started) = session.searchable().started(item) {
         (Mark::Started, started.state())
     } else {

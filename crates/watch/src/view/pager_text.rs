@@ -13,7 +13,7 @@ use crate::session::{Inspection, Session, Source, Work};
 pub(super) fn lines(session: &Session, source: &Source) -> Vec<String> {
     let width = session.size.width;
     let lines = match source {
-        Source::Help => help::lines(width, &session.style),
+        Source::Help => help::lines(session),
         Source::Chapter(text)
         | Source::Hints(text)
         | Source::Map(text)
@@ -147,7 +147,7 @@ fn after_lines(session: &Session) -> Vec<String> {
 
     if pass.after.answer.is_some() {
         lines.push(String::new());
-        lines.push(session.style.paint(Tone::Info, "Press y for the answer."));
+        lines.push(session.style.paint(Tone::Info, "Press a for the answer."));
     }
     for message in &pass.advice {
         lines.push(String::new());

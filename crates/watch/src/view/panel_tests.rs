@@ -28,8 +28,9 @@ pub(super) fn session() -> TestSession {
 fn stage(number: usize) -> Kind {
     Kind::Stage(Stage {
         project: "conduit".into(),
-        number: Some(number),
-        total: 33,
+        position: Some((number, 33)),
+        is_first: number == 1,
+        is_last: number == 33,
         earlier: Vec::new(),
         comes_first: false,
         is_bypassed: false,
@@ -80,7 +81,7 @@ To reproduce it, in separate terminals:
 }
 
 fn way_back() -> Notice {
-    Notice::info("").press(Action::Previous, "to go back")
+    Notice::info("").press(Action::GoTo, "to go back")
 }
 
 pub(super) fn warn(play: &mut TestSession) {

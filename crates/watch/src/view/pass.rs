@@ -69,7 +69,7 @@ fn last_stage_remark(session: &Session, pass: &Pass) -> Vec<String> {
     let Some(stage) = item.stage() else {
         return Vec::new();
     };
-    if stage.number != Some(stage.total) || !session.sequence.is_waiting(&item.name) {
+    if !stage.is_last || !session.sequence.is_waiting(&item.name) {
         return Vec::new();
     }
 
@@ -83,7 +83,7 @@ fn last_stage_remark(session: &Session, pass: &Pass) -> Vec<String> {
 /// After a project's first stage, shows how to run the new server and connect to it.
 fn server_commands(session: &Session, pass: &Pass) -> Vec<String> {
     let item = &session.items[pass.item];
-    let first_stage = item.stage().filter(|stage| stage.number == Some(1));
+    let first_stage = item.stage().filter(|stage| stage.is_first);
     let Some(client) = first_stage.and_then(|stage| stage.client.as_ref()) else {
         return Vec::new();
     };
@@ -121,7 +121,7 @@ fn offers(session: &Session, pass: &Pass, explanation: &Preview) -> Vec<String> 
 
     // The question comes last, so the answer is only offered once the whole explanation is on screen.
     if pass.after.answer.is_some() && explanation.rest.is_none() {
-        offers.push("y for the answer".into());
+        offers.push("a twice for the answer".into());
     }
     offers
 }

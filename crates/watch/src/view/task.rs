@@ -64,10 +64,7 @@ fn remarks(session: &Session) -> Vec<String> {
         Kind::Ticket => remarks.push(format!(
             "This ticket's code is in the Git repository {direction}."
         )),
-        Kind::Stage(stage) => remarks.push(match stage.number {
-            Some(number) => format!("This is stage {number} of {}.", stage.total),
-            None => "This is a side stage.".into(),
-        }),
+        Kind::Stage(_) => {}
         Kind::Stub | Kind::Incident if session.is_done(item) => {
             remarks.push(format!("Solve it again in the file {direction}."));
         }

@@ -292,12 +292,12 @@ fn the_answer_stays_hidden_until_the_learner_asks_for_it() {
         play.keys("aG");
         for screen in [whole, play.screen()] {
             assert!(
-                screen.contains("Why evict?") && screen.contains("y for the answer"),
+                screen.contains("Why evict?") && screen.contains(" for the answer"),
                 "{screen}"
             );
             assert!(!screen.contains("For room."), "{screen}");
         }
-        play.keys("y");
+        play.keys("a");
         let screen = play.screen();
         assert!(
             screen.contains("Why evict?\n\nAnswer. For room."),

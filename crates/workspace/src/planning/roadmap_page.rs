@@ -8,9 +8,9 @@ use backlings_base::fs_util::write;
 use backlings_base::text::{count, escape_markdown, minutes};
 use backlings_course::{Course, Exercise, File};
 use backlings_progress::{Progress, Store, is_conflict_marker};
-use backlings_study::outline::{Content, Entry, State, Unit, outline};
+use backlings_study::outline::{Content, Entry, Unit, outline};
 use backlings_study::unfinished::{Unfinished, unfinished};
-use backlings_study::{Completion, PassedParts, Step, StepPart, activity};
+use backlings_study::{PassedParts, State, Step, StepPart, activity};
 
 use crate::Workspace;
 use crate::files::{self, Contents};
@@ -67,15 +67,11 @@ fn unit_section(
     unfinished: &[Unfinished],
     expanded: Expanded,
 ) -> String {
-    let Completion { done, total } = unit.completion(None);
-    let facts = match (total, unit.minutes()) {
+    let steps = unit.completion(None);
+    let facts = match (steps.total, unit.minutes()) {
         (0, 0) => "There is nothing for you to do here.".into(),
         (0, time) => format!("{} of reading.", minutes(time)),
-        (_, time) => format!(
-            "{done} of {} done, {} in all.",
-            count(total, "step"),
-            minutes(time)
-        ),
+        (_, time) => format!("{steps}, {} in all.", minutes(time)),
     };
     let heading = escape_markdown(&unit.heading());
     let summary = format!("{} {facts}", escape_markdown(&unit.why));

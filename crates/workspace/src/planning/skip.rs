@@ -6,7 +6,7 @@ use backlings_progress::{Operation, OperationKind, Store};
 
 use super::interview_plan::rebuild_active_plan;
 use super::selection::own_filter;
-use crate::Context;
+use crate::{Context, Workspace};
 
 /// Resolves the arguments to exercise names. Exercises, sections and topics are added together, and
 /// filters narrow them down.
@@ -80,7 +80,9 @@ pub fn skipping_leaves_nothing(course: &Course, store: &Store, names: &[String])
 
 /// Saves the result of [`backlings_study::set_skipped`], and rebuilds the interview plan accordingly.
 pub fn set_skipped(
-    context: &mut Context,
+    workspace: &Workspace,
+    course: &Course,
+    store: &mut Store,
     names: &[String],
     skip: bool,
 ) -> anyhow::Result<Vec<String>> {
@@ -89,18 +91,16 @@ pub fn set_skipped(
     }
 
     // The operation names the exercises that will change, so this finds them on a copy first.
-    let mut preview = context.store.progress().clone();
-    let affected_names = backlings_study::set_skipped(&context.course, &mut preview, names, skip);
+    let mut preview = store.progress().clone();
+    let affected_names = backlings_study::set_skipped(course, &mut preview, names, skip);
     let kind = if skip {
         OperationKind::Skip
     } else {
         OperationKind::Unskip
     };
 
-    let workspace = &context.workspace;
-    let course = &context.course;
     let operation = Operation::new(kind, &affected_names);
-    context.store.in_operation(operation, |store| {
+    store.in_operation(operation, |store| {
         let changed_names =
             store.update(|progress| backlings_study::set_skipped(course, progress, names, skip))?;
         if !changed_names.is_empty() {

@@ -362,7 +362,13 @@ impl Computer {
                 rewind::restore(copy, &code, &mut context.store)?;
             }
             Action::Review(name) => drop(rewind::reset_for_review(context, find(name))?),
-            Action::Skip(name, skip) => drop(planning::set_skipped(context, &[name.into()], skip)?),
+            Action::Skip(name, skip) => drop(planning::set_skipped(
+                &context.workspace,
+                &context.course,
+                &mut context.store,
+                &[name.into()],
+                skip,
+            )?),
             Action::Join(name) => {
                 let project = ProjectCode::new(&context.workspace, &context.course, find(name));
                 project.reset_to_language(

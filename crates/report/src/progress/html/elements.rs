@@ -23,13 +23,22 @@ pub(super) fn folded(id: &str, title: &str, body: &str) -> String {
     format!("<details>\n<summary><h2 id=\"{id}\">{title}</h2></summary>\n{body}</details>\n")
 }
 
-/// Renders a labeled progress bar. The counts also appear as text, for accessibility.
-pub(super) fn bar(name: &str, Completion { done, total }: Completion) -> String {
+/// Renders a progress bar below its name.
+pub(super) fn bar(name: &str, steps: Completion) -> String {
     let name = escape(name);
+    let segments = segments(steps, &steps.to_string());
+    format!("<div class=\"bar\"><span class=\"name\">{name}</span>{segments}</div>\n")
+}
+
+/// Renders the bar alone. A screen reader reads the `label` instead.
+pub(crate) fn segments(steps: Completion, label: &str) -> String {
     format!(
-        "<div class=\"bar\"><span class=\"name\">{name}</span> <span class=\"count\">{done} of {total}</span>\
-         <progress value=\"{done}\" max=\"{}\" aria-label=\"{name}: {done} of {total} done\"></progress></div>\n",
-        total.max(1)
+        "<div class=\"segments\" role=\"img\" aria-label=\"{}\"><i class=\"passed\" style=\"flex: {}\"></i>\
+         <i class=\"skipped\" style=\"flex: {}\"></i><i style=\"flex: {}\"></i></div>",
+        escape(label),
+        steps.done,
+        steps.skipped,
+        steps.remaining()
     )
 }
 

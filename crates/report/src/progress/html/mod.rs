@@ -2,18 +2,17 @@
 //! small screens and screen readers. Everything but today's work is folded.
 
 mod calendar;
-mod elements;
+pub(crate) mod elements;
 mod today;
 
 use std::fmt::Write as _;
 
 use backlings_base::text::{count, hours};
-use backlings_study::Completion;
-use backlings_ui::Style;
 use backlings_ui::html::{escape as text, head};
+use backlings_ui::{Mark, Style};
 use jiff::civil::Date;
 
-use super::{Progress, Tally};
+use super::Progress;
 use crate::skills;
 use elements::{bar, folded, list, paragraph};
 
@@ -22,8 +21,9 @@ const CSS: &str = include_str!("page.css");
 /// Renders the page as of `today`.
 pub fn page(progress: &Progress<'_>, today: Date) -> String {
     let title = format!(
-        "{}: {} of {} steps done",
-        progress.title, progress.tally.shown.done, progress.tally.shown.total
+        "{}: {}",
+        progress.counted_title(),
+        progress.agenda.completion
     );
     let mut html = head(&title, CSS);
     html += &format!("<header>\n{}</header>\n<main>\n", header(progress, today));
@@ -33,7 +33,6 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
         html += &today::sections(progress);
     }
 
-    let topics = progress.topics.iter().map(|it| (it.title, it.tally));
     html.extend([
         folded("skills", "Skills", &skill_bars(progress)),
         folded("roadmap", "Roadmap", &roadmap(progress)),
@@ -44,8 +43,6 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
             "Calendar",
             &calendar::heat_map(&progress.days, today),
         ),
-        folded("topics", "Topics", &bars(topics)),
-        folded("difficulty", "Difficulty", &bars(progress.levels())),
         folded("readiness", "Interview readiness", &readiness(progress)),
         folded("exercises", "Exercises", &exercises(progress)),
     ]);
@@ -54,13 +51,13 @@ pub fn page(progress: &Progress<'_>, today: Date) -> String {
 }
 
 fn header(progress: &Progress<'_>, today: Date) -> String {
-    let mut html = format!("<h1>{}</h1>\n", text(progress.title));
-    let label = format!("Steps done, as of {}", today.strftime("%B %-d, %Y"));
-    html += &bar(&label, progress.tally.shown);
+    let steps = progress.agenda.completion;
+    let mut html = format!("<h1>{}</h1>\n", text(progress.counted_title()));
+    html += &bar(
+        &format!("{steps}, as of {}", today.strftime("%B %-d, %Y")),
+        steps,
+    );
 
-    if let Some(plan) = &progress.plan {
-        html += &bar(&plan.title(), progress.agenda.completion);
-    }
     if let Some(skills) = &progress.skills {
         let summary = backlings_ui::skills::summary(skills, usize::MAX, &Style::plain());
         html += &paragraph(&summary.concat());
@@ -73,12 +70,6 @@ fn skill_bars(progress: &Progress<'_>) -> String {
         Some(all) => skills::html::bars(all),
         None => String::new(),
     }
-}
-
-fn bars<'a>(rows: impl Iterator<Item = (&'a str, Tally)>) -> String {
-    rows.filter(|(_, tally)| tally.shown.total > 0)
-        .map(|(name, tally)| bar(name, tally.shown))
-        .collect()
 }
 
 fn recap(progress: &Progress<'_>) -> String {
@@ -107,25 +98,20 @@ fn statistics(progress: &Progress<'_>) -> String {
 
 /// Renders the roadmap as a timeline, with the same rows as the text report.
 fn roadmap(progress: &Progress<'_>) -> String {
-    if progress.blocks.is_empty() || progress.is_project_only {
+    if !progress.has_weeks() {
         return String::new();
     }
 
     let mut body = String::from("<ol class=\"map\">\n");
     for unit in &progress.units {
         let steps = unit.completion(None);
-        let class = match steps {
-            Completion { done: 0, .. } => "open",
-            Completion { done, total } if done == total => "done",
+        let class = match backlings_ui::bar::mark(steps) {
+            Mark::Passed => "done",
+            Mark::Pending => "open",
             _ => "begun",
         };
 
-        let name = format!("{}: {}", unit.label, unit.theme);
-        let content = if steps.total == 0 {
-            text(&name)
-        } else {
-            bar(&name, steps)
-        };
+        let content = bar(&unit.heading(), steps);
         // Writing to a string cannot fail.
         let _ = writeln!(body, "<li class=\"{class}\">{content}</li>");
     }

@@ -19,7 +19,7 @@ fn a_focused_pass_runs_all_tests_instead_of_completing_the_exercise() {
 fn switching_exercises_ends_the_focus() {
     let mut play = TestSession::new(&[false, false]);
     play.judged(VerdictKind::TestsFailed);
-    play.keys("fn");
+    play.keys("fnn");
     assert_eq!(play.session.test_plan().filter, None);
 }
 

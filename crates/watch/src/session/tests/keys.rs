@@ -21,7 +21,7 @@ fn hints_are_revealed_one_at_a_time() {
     assert_eq!(play.keys("sy"), ["RecordSolutionUse(0)", "LoadSolution(0)"]);
     play.keys("a");
     assert!(play.screen().contains("Hint 1 of 2"));
-    play.keys("an");
+    play.keys("ann");
     assert!(
         !play.screen().contains("Hint"),
         "switching exercises clears the hints"
@@ -30,19 +30,6 @@ fn hints_are_revealed_one_at_a_time() {
     play.session.current.details.solution_access = SolutionAccess::Free;
     play.keys("h");
     assert_eq!(play.notice(), "There are no hints for this exercise.");
-}
-
-#[test]
-fn next_and_previous_include_completed_exercises() {
-    let mut play = TestSession::new(&[false, true, false]);
-    assert_eq!(play.keys("n"), ["Watch(1)", "SetCurrent(1)", "Judge(2, 1)"]);
-    assert_eq!(play.keys("n"), ["Watch(2)", "SetCurrent(2)", "Judge(3, 2)"]);
-    assert!(play.keys("n").is_empty());
-    assert!(play.notice().starts_with("This is the last exercise"));
-    assert_eq!(play.keys("p"), ["Watch(1)", "SetCurrent(1)", "Judge(4, 1)"]);
-    play.keys("p");
-    assert!(play.keys("p").is_empty());
-    assert!(play.notice().starts_with("This is the first exercise"));
 }
 
 #[test]
@@ -77,7 +64,7 @@ fn the_solution_requires_a_pass() {
     let mut play = TestSession::new(&[true, false]);
     assert!(play.keys("s").is_empty());
     assert!(play.notice().starts_with("The solution to b unlocks"));
-    play.keys("p");
+    play.open("a");
     play.session.current.details.solution_access = SolutionAccess::Free;
     assert_eq!(play.keys("s"), ["LoadSolution(0)"]);
 }
@@ -114,7 +101,7 @@ fn keys_work_during_a_run() {
     play.keys("q?");
     assert!(play.screen().contains("the next hint"));
     assert_eq!(
-        play.keys("qn"),
+        play.keys("qnn"),
         ["Watch(1)", "SetCurrent(1)", "Judge(2, 1)"]
     );
 }
@@ -254,14 +241,32 @@ fn the_chapter_opens_and_closes() {
         "{screen}"
     );
     play.keys("t");
-    assert!(play.screen().contains("exercise 1/2"), "{}", play.screen());
+    assert!(play.screen().contains("All about a"), "{}", play.screen());
 }
 
 #[test]
-fn moving_on_says_that_unfinished_work_stays_pending() {
+fn a_pending_exercise_is_left_for_later_or_skipped() {
     let mut play = TestSession::new(&[false, true, false]);
-    play.keys("n");
+    assert!(play.keys("ny").is_empty());
+    assert_eq!(play.keys("ns"), ["ToggleSkip(\"a\")"]);
+
+    assert_eq!(play.keys("nn")[0], "Watch(2)");
     assert!(play.notice().starts_with("a stays pending."));
-    play.keys("n");
-    assert_eq!(play.notice(), "");
+    assert_eq!(play.keys("g")[0], "Watch(0)");
+}
+
+#[test]
+fn the_help_fits_a_small_panel_and_only_has_the_keys_that_apply() {
+    let mut play = TestSession::new(&[false, false]);
+    play.event(Event::Resized(Size::new(89, 14)));
+    play.event(Event::Untouched);
+    play.keys("?");
+    assert!(!play.screen().contains("Right now"), "{}", play.screen());
+
+    play.event(Event::Saved);
+    play.judged(VerdictKind::TestsFailed);
+    play.keys("?");
+    let screen = play.screen();
+    assert!(screen.contains("one failing test"), "{screen}");
+    assert!(!screen.contains("flashcards"), "{screen}");
 }

@@ -49,17 +49,6 @@ fn enter_opens_the_selected_exercise() {
 }
 
 #[test]
-fn the_list_filters_by_status() {
-    let mut play = TestSession::new(&[true, false, true, false]);
-    play.keys("ld");
-    assert_eq!(shown(&play), (vec![0, 2], 1));
-    play.keys("p");
-    assert_eq!(shown(&play), (vec![1, 3], 1));
-    play.keys("p");
-    assert_eq!(shown(&play), (vec![0, 1, 2, 3], 3));
-}
-
-#[test]
 fn typing_searches_names_titles_and_topics() {
     let mut play = TestSession::new(&[false, false, false]);
     play.session.items[1].name = "lru_cache".into();
@@ -75,6 +64,35 @@ fn typing_searches_names_titles_and_topics() {
     assert_eq!(shown(&play).0, [1, 2]);
     play.key(Key::Down);
     assert_eq!(play.key(Key::Enter)[0], "Watch(2)");
+}
+
+#[test]
+fn a_skipped_exercise_keeps_its_row_and_the_list_stays_open() {
+    let list = |play: &mut TestSession, is_skipped| {
+        let mut listing = listing(&[false; 3]);
+        for (order, item) in listing.items.iter_mut().enumerate() {
+            let heading = "Week 1".into();
+            item.place = Some(crate::exercise_list::Place { order, heading });
+        }
+        let mut unlisted = Vec::new();
+        if is_skipped {
+            listing.sequence = Sequence::new(["a", "c"]);
+            unlisted.push(listing.items.remove(1));
+            unlisted[0].is_skipped = true;
+        }
+        play.event(Event::Listed(Box::new(listing)));
+        play.event(Event::Unlisted(unlisted));
+    };
+    let mut play = TestSession::new(&[false]);
+    list(&mut play, false);
+    assert_eq!(play.keys("ljs"), ["ToggleSkip(\"b\")"]);
+
+    list(&mut play, true);
+    assert_eq!(shown(&play), (vec![0, 2, 1], 1));
+    assert!(play.screen().contains("s unskip"));
+
+    play.keys("/skipped");
+    assert_eq!(shown(&play).0, [2]);
 }
 
 #[test]
@@ -125,7 +143,7 @@ fn a_new_listing_replaces_the_exercises_and_outdates_the_running_judge() {
         ["Watch(1)", "SetCurrent(1)", "Judge(2, 1)"]
     );
     assert_ne!(play.running(), old_run);
-    assert!(play.screen().contains("exercise 2/3"));
+    assert!(play.screen().contains("All about b"));
 }
 
 #[test]

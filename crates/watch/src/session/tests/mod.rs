@@ -30,7 +30,9 @@ pub struct TestSession {
 
 pub fn item(name: &str) -> Item {
     Item {
-        weeks: String::new(),
+        place: None,
+        is_skipped: false,
+        has_real_tool: false,
         other_language: None,
         name: name.into(),
         title: format!("All about {name}"),
@@ -179,6 +181,10 @@ impl TestSession {
             effects = self.key(Key::Char(key));
         }
         effects
+    }
+
+    pub fn open(&mut self, name: &str) -> Vec<String> {
+        brief(&self.session.open_exercise(name.into()))
     }
 
     pub fn key(&mut self, key: Key) -> Vec<String> {

@@ -51,7 +51,7 @@ fn typing_a_query_triggers_no_action_and_esc_only_ends_the_search() {
 
     play.key(Key::Escape);
     assert!(play.screen().contains("Hash tables"));
-    assert!(play.keys("n").contains(&"Watch(1)".into()));
+    assert!(play.keys("nn").contains(&"Watch(1)".into()));
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn the_editor_gets_the_follow_up_answer_only_after_the_learner_asks_for_it() {
         let explanation = play.keys("av").concat();
         assert!(explanation.contains("Why evict?"), "{explanation}");
         assert!(!explanation.contains("For room."), "{explanation}");
-        assert!(play.keys("yv").concat().contains("For room."));
+        assert!(play.keys("aav").concat().contains("For room."));
     }
 }
 

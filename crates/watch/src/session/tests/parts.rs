@@ -46,7 +46,7 @@ fn a_part_gets_one_pass_screen_even_without_a_save() {
         "Part 1 passed: Puts",
         "Deletes, 20 min",
         "2. Reuse it.",
-        "step 2/2",
+        "part 2/2",
         "1/2 steps done",
     ] {
         assert!(screen.contains(words), "{words}:\n{screen}");

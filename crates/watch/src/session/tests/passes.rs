@@ -134,7 +134,7 @@ fn no_advance_waits_for_a_key() {
 fn visiting_a_completed_exercise_does_not_advance() {
     let mut play = TestSession::new(&[true, false]);
     play.judged(VerdictKind::TestsFailed);
-    play.keys("p");
+    play.open("a");
     assert_eq!(
         play.judged(VerdictKind::Passed),
         ["Record(0, passed, Looking)", "Advise(0)"]
@@ -159,7 +159,7 @@ fn the_pass_screen_shows_the_solution_to_the_passed_exercise() {
         play.session.passed.is_some(),
         "the pass screen is still open"
     );
-    assert_eq!(play.keys("p"), ["Watch(0)", "SetCurrent(0)", "Judge(4, 0)"]);
+    assert_eq!(play.open("a"), ["Watch(0)", "SetCurrent(0)", "Judge(4, 0)"]);
 }
 
 #[test]
@@ -268,22 +268,14 @@ fn exercises_that_could_not_be_checked_stay_done() {
 }
 
 #[test]
-fn a_check_can_be_started_canceled_and_superseded() {
+fn a_save_supersedes_a_check() {
     let mut play = TestSession::new(&[true, false]);
     play.judged(VerdictKind::TestsFailed);
-    assert_eq!(play.keys("c"), ["Check(2, [0])"]);
-    assert_eq!(play.keys("c"), ["Cancel"]);
-    assert!(play.event(Event::Checked(2, None)).is_empty());
-    assert_eq!(play.keys("c"), ["Check(3, [0])"]);
-    assert_eq!(play.event(Event::Saved), ["Judge(4, 1)"]);
-    let late = Event::Checked(3, Some(vec![(0, Checked::Fails)]));
+    assert_eq!(brief(&play.session.check()), ["Check(2, [0])"]);
+    assert_eq!(play.event(Event::Saved), ["Judge(3, 1)"]);
+    let late = Event::Checked(2, Some(vec![(0, Checked::Fails)]));
     assert!(play.event(late).is_empty());
     assert!(play.is_done(0));
-
-    let mut nothing = TestSession::new(&[false]);
-    nothing.judged(VerdictKind::TestsFailed);
-    assert!(nothing.keys("c").is_empty());
-    assert!(nothing.notice().contains("No completed exercises"));
 }
 
 #[test]

@@ -9,8 +9,9 @@ fn waiting(done: &[bool], advance: bool) -> TestSession {
     let mut play = TestSession::with(done, advance);
     play.session.items[0].kind = Kind::Stage(Stage {
         project: "counter".into(),
-        number: Some(2),
-        total: 3,
+        position: Some((2, 3)),
+        is_first: false,
+        is_last: false,
         earlier: vec!["first".into()],
         comes_first: false,
         is_bypassed: false,
@@ -120,7 +121,7 @@ fn an_edit_that_the_check_notices_first_still_counts_as_a_save() {
 #[test]
 fn only_a_save_gives_a_waiting_stage_new_code_to_check() {
     let mut play = waiting(&[false, false], true);
-    play.keys("p");
+    play.open("a");
     assert_eq!(play.session.stage_scope(), StageScope::All);
 
     play.event(Event::Saved);
@@ -155,6 +156,6 @@ fn leaving_a_stage_for_later_passes_over_the_stages_that_need_it() {
     play.session.sequence.require("b", "a");
     play.session.sequence.require("c", "b");
 
-    play.keys("n");
+    play.keys("nn");
     assert_eq!(play.session.current(), 3);
 }

@@ -1,7 +1,6 @@
 //! The learner's place after a stage or an exercise has become pending again.
 
 use backlings_study::exercise_to_resume;
-use backlings_study::week::next_exercises;
 
 use super::*;
 use crate::rewind;
@@ -39,7 +38,9 @@ fn a_learner_who_left_off_at_a_blocked_stage_resumes_at_the_one_that_it_needs() 
     learner.go_to("three");
 
     let course = &learner.context.course;
-    assert_eq!(next_exercises(course, learner.progress())[0], "one");
+    let context = &learner.context;
+    let agenda = crate::planning::agenda(&context.workspace, course, &context.store).unwrap();
+    assert_eq!(agenda.week().unwrap().next_exercise(), Some("one"));
     assert_eq!(
         exercise_to_resume(course, learner.progress()).unwrap(),
         "one"
