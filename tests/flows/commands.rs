@@ -420,7 +420,7 @@ fn a_guess_is_a_usage_error_that_says_what_to_type() {
 }
 
 #[test]
-fn progress_shows_the_topics_of_a_course_without_weeks() {
+fn progress_has_one_count_for_a_course_without_weeks() {
     let project = TestProject::new(&["first", "second", "third"].map(Exercise::answer));
     project.mark_done("first");
     project.run(&["skip", "third"]);
@@ -429,9 +429,8 @@ fn progress_shows_the_topics_of_a_course_without_weeks() {
         text.contains("\nBasics\n") && !text.contains("third"),
         "{text}"
     );
-    // The course and its one topic have the same count.
-    assert_eq!(text.matches(" 1/2 ").count(), 2, "{text}");
-    assert!(stdout(&project.run(&["roadmap"])).contains(" 1/2 steps done"));
+    assert_eq!(text.matches(" 1/3 ").count(), 1, "{text}");
+    assert!(stdout(&project.run(&["roadmap"])).contains(" 1/3 steps done, 1 skipped"));
     assert_eq!(project.json(&["progress"]).1["total"], 3);
 }
 

@@ -68,7 +68,7 @@ fn keys_open_hints_help_and_the_exercise_list() {
         text.contains("· three") && text.contains("Not started")
     });
     watch.send("lk\r");
-    watch.wait_for_text("· two");
+    watch.wait_for_text("two · two");
     watch.send("s");
     watch.wait_for_text("The solution to two unlocks when you pass");
 }

@@ -153,7 +153,8 @@ fn progress_has_today_and_all_sixteen_weeks_on_one_screen() {
         let agenda = planning::agenda(&context.workspace, &context.course, &context.store).unwrap();
         let style = backlings_ui::Style::colored();
         for width in [30, 56, 80] {
-            let map = backlings_ui::week::map(agenda.week().unwrap(), width, &style).unwrap();
+            let weeks = &agenda.week().unwrap().all_weeks;
+            let map = backlings_ui::week::map(weeks, Some(16), width, &style).unwrap();
             assert!(
                 map.contains('▸') && backlings_base::text::width(&map) <= width,
                 "{map}"

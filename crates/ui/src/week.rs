@@ -1,6 +1,7 @@
 //! Renders the answer to "what do I do today, and why?" for watch mode and `backlings progress`.
 
 use backlings_base::text::{self, capitalized, first_few, minutes};
+use backlings_study::Completion;
 use backlings_study::agenda::{Agenda, Focus, NextTask, Work};
 use backlings_study::week::{Upcoming, UpcomingKind, Week};
 
@@ -32,19 +33,25 @@ struct Item {
     is_reading: bool,
 }
 
-/// Renders one line with a bar for each week, and marks the learner's. Without room for bars, each week
+/// Renders one line with a bar for each week, and marks the `current` one. Without room for bars, each week
 /// gets a mark.
-pub fn map(week: &Week, width: usize, style: &Style) -> Option<String> {
-    let (first, _) = week.all_weeks.first()?;
-    let mut line = format!("Weeks {first}-{} ", week.total);
+pub fn map(
+    weeks: &[(u32, Completion)],
+    current: Option<u32>,
+    width: usize,
+    style: &Style,
+) -> Option<String> {
+    let (first, _) = weeks.first()?;
+    let (last, _) = weeks.last()?;
+    let mut line = format!("Weeks {first}-{last} ");
 
-    let columns_per_week = width.saturating_sub(text::width(&line)) / week.all_weeks.len();
+    let columns_per_week = width.saturating_sub(text::width(&line)) / weeks.len();
     let has_bars = style.draws_bars() && columns_per_week > bar::WEEK_WIDTH;
     let gap = if columns_per_week > 1 { " " } else { "" };
 
-    for &(number, steps) in &week.all_weeks {
+    for &(number, steps) in weeks {
         let cells = bar::cells(steps, bar::WEEK_WIDTH, style);
-        line += &match (has_bars, week.number == Some(number)) {
+        line += &match (has_bars, current == Some(number)) {
             (true, true) => style.sign(Mark::Current) + &cells,
             (true, false) => format!(" {cells}"),
             (false, true) => format!("{gap}{}", style.sign(Mark::Current)),

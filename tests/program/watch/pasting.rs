@@ -25,13 +25,13 @@ fn pasted_text_is_ignored_but_quick_keys_are_not() {
     watch.send("nngh");
     watch.wait_for_text("Hint 1 of 2");
     watch.send("ljjjjj\r");
-    watch.wait_for_text("· three");
+    watch.wait_for_text("three · three");
 
     // A search takes one line.
     watch.send("l/");
     watch.wait_for_text("The number two");
     watch.send("\x1b[200~two\rquit\x1b[201~");
-    watch.wait_for_text("· two");
+    watch.wait_for_text("two · two");
     watch.send("h");
     watch.wait_for_text("Hint 1 of 2");
     watch.send("q");

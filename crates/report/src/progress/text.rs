@@ -3,6 +3,7 @@
 use backlings_base::text::{count, hours};
 use backlings_course::standard_names;
 use backlings_study::interview::{Mock, MockKind};
+use backlings_study::outline::steps_by_week;
 use backlings_ui::table::{Column, Table};
 use backlings_ui::{Style, Tone, output, week};
 use jiff::tz::TimeZone;
@@ -59,11 +60,13 @@ fn overview(progress: &Progress<'_>, rows: usize) -> Vec<String> {
     if progress.has_weeks() {
         let next = progress.next_exercise();
         let blocks = map::lines(&progress.units, next, page.width, &page.style);
-        match progress.agenda.week() {
-            Some(week) if page.lines.len() + blocks.len() + MIN_TODAY_ROWS > rows => {
-                page.lines.extend(week::map(week, page.width, &page.style));
-            }
-            _ => page.lines.extend(blocks),
+        if page.lines.len() + blocks.len() + MIN_TODAY_ROWS <= rows {
+            page.lines.extend(blocks);
+        } else {
+            let weeks = steps_by_week(&progress.units);
+            let current = progress.agenda.week().and_then(|week| week.number);
+            page.lines
+                .extend(week::map(&weeks, current, page.width, &page.style));
         }
     }
 

@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use super::recap::Recap;
 use super::unfinished::is_started;
 use crate::next_exercise::catch_up;
-use crate::roadmap::outline::{Content, Entry, outline};
+use crate::roadmap::outline::{Content, Entry, outline, steps_by_week};
 use crate::schedule::{Schedule, ScheduleStatus};
 use crate::{Completion, Sequence, State, Step, current_exercise};
 
@@ -111,12 +111,7 @@ impl Week {
             _ => None,
         };
 
-        let mut all_weeks = Vec::new();
-        for unit in &units {
-            let numbers = unit.weeks.clone().into_iter().flatten();
-            all_weeks.extend(numbers.map(|number| (number, unit.completion(Some(number)))));
-        }
-
+        let all_weeks = steps_by_week(&units);
         Some(Self {
             total: all_weeks.last().map_or(0, |(number, _)| *number),
             all_weeks,

@@ -3,7 +3,7 @@
 use backlings_course::{Course, Exercise, Language};
 use backlings_progress::Progress;
 
-use crate::{Sequence, advance_sequence, follow_sequence, is_optional, restart_sequence};
+use crate::{Sequence, follow_sequence, is_optional, restart_sequence};
 
 /// Returns the language that the course's warm-up teaches.
 pub fn warm_up_language(course: &Course) -> Language {
@@ -54,15 +54,43 @@ pub fn set_skipped(
         progress.return_to = sequence.next(Some(&place)).map(|it| it.exercise.clone());
     }
 
-    let current = progress.current.clone();
-    let current = current.filter(|current| skip && changed.contains(current));
-    // Skip the current exercise last, because finding the next one depends on its position.
-    for name in changed.iter().filter(|it| Some(*it) != current.as_ref()) {
+    let before = Sequence::of(course, progress);
+    for name in &changed {
         progress.set_skipped(name, skip);
     }
-    if let Some(current) = current {
-        advance_sequence(course, progress, &current);
-        progress.set_skipped(&current, true);
+
+    // The search begins where the current exercise was. It runs after the skip, because the stage that
+    // follows a skipped one keeps its turn.
+    if let Some(current) = progress.current.clone()
+        && skip
+        && changed.contains(&current)
+    {
+        let sequence = Sequence::of(course, progress);
+        let earlier = &before.steps()[..before.position(&current).unwrap_or(0)];
+        let previous = earlier.iter().rfind(|it| sequence.contains(&it.exercise));
+        if let Some(next) = sequence.next(previous.map(|it| it.exercise.as_str())) {
+            progress.set_current(&next.exercise);
+        }
     }
     changed
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn skipping_a_stage_leads_to_the_one_that_builds_on_it() {
+        let mut progress = Progress::default();
+        progress.set_roadmap("junior");
+        progress.set_current("chat_echo");
+
+        set_skipped(
+            crate::fixture::course(),
+            &mut progress,
+            &["chat_echo".into()],
+            true,
+        );
+        assert_eq!(progress.current.as_deref(), Some("chat_broadcast"));
+    }
 }

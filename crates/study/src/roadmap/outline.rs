@@ -280,6 +280,16 @@ pub(super) fn skipped_chapters<'c>(course: &'c Course, progress: &Progress) -> H
     ids
 }
 
+/// Counts the steps of each week.
+pub fn steps_by_week(units: &[Unit<'_>]) -> Vec<(u32, Completion)> {
+    let mut weeks = Vec::new();
+    for unit in units {
+        let numbers = unit.weeks.clone().into_iter().flatten();
+        weeks.extend(numbers.map(|number| (number, unit.completion(Some(number)))));
+    }
+    weeks
+}
+
 /// Returns the names of the exercises that have a step in each week, including the skipped ones.
 pub fn exercises_by_week(units: &[Unit<'_>]) -> BTreeMap<u32, Vec<String>> {
     let all_weeks = units.iter().filter_map(|unit| unit.weeks.clone()).flatten();

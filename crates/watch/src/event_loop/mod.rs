@@ -250,7 +250,11 @@ impl Watch {
 
         self.event(Event::Listed(Box::new(listing)));
         self.screen.forget();
-        self.begin(Purpose::Greet);
+        // A skip or an undo is no reason to remind the learner of what is due.
+        self.begin(match reason {
+            Reload::Place => Purpose::Refresh,
+            _ => Purpose::Greet,
+        });
 
         // Arriving at an exercise clears the screen, and may call for another version of it.
         if self.reload.is_none() {

@@ -73,7 +73,9 @@ fn next_steps(agenda: &Agenda, width: usize, style: &Style) -> Layout {
     };
 
     let mut layout = Layout::default();
-    let map = agenda.week().and_then(|week| week::map(week, width, style));
+    let map = agenda
+        .week()
+        .and_then(|week| week::map(&week.all_weeks, week.number, width, style));
     layout.add(Priority::High, Vec::from_iter(map));
     layout.add(Priority::Required, paragraph(Tone::Strong, &view.heading));
     layout.add(Priority::Required, paragraph(Tone::Info, &view.facts));

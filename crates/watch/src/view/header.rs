@@ -191,7 +191,7 @@ impl<'a> Header<'a> {
         if let Some((number, total)) = item.stage().and_then(|stage| stage.position) {
             facts.push(format!("stage {number}/{total}"));
         } else if !session.sequence.counts(&item.name) {
-            facts.push("optional".to_string());
+            facts.push(self.optional_label());
         }
         if let Some(language) = item.other_language {
             facts.push(format!("in {language}"));
@@ -210,6 +210,20 @@ impl<'a> Header<'a> {
         }
 
         facts.join(&format!(" {} ", session.style.mark(Mark::Dot)))
+    }
+
+    /// Labels an exercise that doesn't count. The warm-up doesn't move the bar, so it shows its own
+    /// position, as in "optional 3/20".
+    fn optional_label(&self) -> String {
+        let session = self.session;
+        let is_optional =
+            |item: &&Item| item.place.is_some() && !session.sequence.counts(&item.name);
+        let optional: Vec<_> = session.items.iter().filter(is_optional).collect();
+
+        match optional.iter().position(|it| it.name == self.item.name) {
+            Some(index) => format!("optional {}/{}", index + 1, optional.len()),
+            None => "optional".into(),
+        }
     }
 
     /// Renders an interview's remaining time, followed by the position.
