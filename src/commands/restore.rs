@@ -19,7 +19,7 @@ pub struct Options {
     /// List the snapshots, and the revisions that you tested recently
     #[arg(long, conflicts_with_all = ["version", "diff"])]
     list: bool,
-    /// Code to restore, by its ID or number in --list [default: the first snapshot]
+    /// Code to restore, by its ID or number in --list [default: the latest snapshot of your own code]
     #[arg(long, value_name = "ID")]
     version: Option<CodeChoice>,
     /// Show what would change, without restoring anything
@@ -55,7 +55,12 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         return output::lines([format!("You already have that code for {name}.")]);
     }
 
-    let mut lines = vec![format!("Restored your code for {name}.")];
+    let whose = match code.owner {
+        Owner::Learner => "your code",
+        Owner::Reference => "the reference",
+        Owner::Starter => "the starting code",
+    };
+    let mut lines = vec![format!("Restored {whose} for {name}.")];
     lines.extend(restored.results.describe());
     lines.extend(restored.saved.describe(&context.workspace));
     lines.push(super::reset::WAY_BACK.into());

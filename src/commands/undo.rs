@@ -87,7 +87,8 @@ fn list(context: &Context) -> anyhow::Result<()> {
             ));
             // What the others replace depends on the ones before them.
             if index == 0 {
-                lines.extend(reversal.warning().map(|it| format!("    {it}")));
+                let warning = reversal.warning(&context.store);
+                lines.extend(warning.map(|it| format!("    {it}")));
             }
         }
     }

@@ -453,7 +453,7 @@ fn invalid_arguments_are_usage_errors() {
     for args in [
         vec!["runn"],
         vec!["run", "--nonsense"],
-        vec!["reset"],
+        vec!["reset", "--all", "--part"],
         vec!["list", "--format", "yaml"],
         vec!["completions", "tcsh"],
         vec!["check", "--jobs", "0"],

@@ -52,7 +52,7 @@ fn a_reset_of_several_exercises_asks_first() {
     for (answer, edited) in [("\r", true), ("y\r", false)] {
         let args = ["reset", "first", "third"];
         let mut terminal = crate::support::pty::Terminal::spawn(&project.workspace(), &args);
-        terminal.wait_for_text("Reset 2 exercises?");
+        terminal.wait_for_text("Reset 2 exercises (first, third)?");
         terminal.send(answer);
         assert!(terminal.wait_for_exit().success());
         assert_eq!(is_edited(&project, "third"), edited);
@@ -111,4 +111,29 @@ fn a_reset_without_a_name_names_the_current_exercise_and_needs_confirmation() {
 
     let list = project.stdout_of(&["restore", "first", "--list"]);
     assert_has_all(&list, &["yours", " .backlings/attempts/"]);
+}
+
+#[test]
+fn a_reset_that_removes_nothing_needs_no_confirmation() {
+    let project = TestProject::with_two_exercises();
+    for args in [&["reset"][..], &["reset", "--all"]] {
+        assert_has_all(&project.succeed(args), &["Nothing to reset"]);
+    }
+
+    project.mark_done("first");
+    project.succeed(&["skip", "second"]);
+    assert_has_all(
+        &project.fail(2, &["reset", "--all"]),
+        &["your edits, your pass and 1 skip"],
+    );
+}
+
+#[test]
+fn undo_reports_no_edit_if_the_code_is_as_it_was_before_the_reset() {
+    let project = edited_project();
+    project.succeed(&["reset", "first"]);
+    project.save("first", "// my work");
+
+    let text = project.succeed(&["undo"]);
+    assert!(!text.contains("later edits"), "{text}");
 }

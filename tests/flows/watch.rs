@@ -102,7 +102,7 @@ fn reset_asks_for_confirmation_and_can_be_undone() {
     );
     fs::remove_file(workspace.file("one")).unwrap();
     watch.wait_for_text("one.rs is missing. Press x");
-    watch.send("xy");
+    watch.send("x");
     watch.wait_for_text("Not started");
 }
 

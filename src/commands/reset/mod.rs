@@ -9,7 +9,7 @@ use backlings_course::{Course, Exercise, Language};
 use backlings_study::note::Audience;
 use backlings_ui::{note, output, prompt};
 use backlings_workspace::projects::MAP;
-use backlings_workspace::rewind::{self, Reset, ResetCode};
+use backlings_workspace::rewind::{self, Losses, Reset, ResetCode, ResetPreview};
 use backlings_workspace::{Context, STATE, WorkingCopy, answers, languages, setup};
 use clap_complete::engine::ArgValueCandidates;
 
@@ -68,34 +68,54 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     match &options.language {
         Some(language) if exercise.is_stage() => {
             let language = starting_language(&context.course, &exercise, language)?;
-            if !options.yes && !question::starting_code(context, &exercise)? {
+            let copy = context.working_copy(&exercise);
+            let losses = rewind::lost_to_starting_code(copy, &context.store);
+
+            // A script that names the stage needs no `--yes`.
+            let should_ask = !options.yes && prompt::possible();
+            if should_ask && !question::confirm(&exercise.name, &losses, None)? {
                 return output::lines([CANCELED]);
             }
-            reset_stage_to(context, &exercise, language)
+            reset_stage_to(context, &exercise, language, losses)
         }
         Some(language) => switch_language(context, &exercise, language),
-        None if !options.yes && !question::one(context, &exercise, options)? => {
-            output::lines([CANCELED])
-        }
-        None if options.part => reset_part(context, &exercise),
-        None => {
-            let reset = rewind::reset_selected(context, &[exercise])?;
-            output::lines(describe(context, &reset))
-        }
+        None => reset_one(context, &exercise, options),
     }
+}
+
+/// Resets an exercise or its current part. It never asks if the learner has named the exercise.
+fn reset_one(context: &mut Context, exercise: &Exercise, options: &Options) -> anyhow::Result<()> {
+    let version = answers::working_version(context, exercise);
+    let copy = context.working_copy(&version);
+    let preview = ResetPreview::of(copy, &context.store);
+
+    let mut target = exercise.name.clone();
+    let mut losses = preview.whole;
+    let mut advice = None;
+    if options.part {
+        let number = rewind::part_to_reset(copy, &context.store)?;
+        target = format!("part {number} of {target}");
+        losses = preview.part.map_or(losses, |part| part.losses);
+    } else if preview.part.is_some_and(|part| part.losses.edits > 0) {
+        advice = Some("To reset only the current part, add --part.");
+    }
+
+    let should_ask = !options.yes && options.exercises.is_empty();
+    if should_ask && !question::confirm(&target, &losses, advice)? {
+        return output::lines([CANCELED]);
+    }
+    if options.part {
+        return reset_part(context, exercise, losses);
+    }
+
+    let reset = rewind::reset_selected(context, std::slice::from_ref(exercise))?;
+    output::lines(describe(context, &reset, losses))
 }
 
 fn start_over(context: &mut Context, is_confirmed: bool) -> anyhow::Result<()> {
     if !is_confirmed {
-        if !prompt::possible() {
-            bail_usage!("this would start the whole course over; add --yes to confirm");
-        }
-
-        output::lines(output::paragraph(
-            "This resets all of your code, removes your passes, hints and skips, and hides the \
-             solutions. Your code will be saved, and `backlings undo` brings everything back.",
-        ))?;
-        if !prompt::confirm("Start the whole course over?")? {
+        let losses = rewind::lost_to_start_over(context);
+        if !question::confirm("the whole course", &losses, None)? {
             return output::lines([CANCELED]);
         }
     }
@@ -118,31 +138,29 @@ fn reset_several(
     if exercises.is_empty() {
         return output::lines(["Nothing to reset: you haven't started any of these exercises."]);
     }
-    let may_reset = is_confirmed || question::several(context, &exercises)?;
-    if !may_reset {
+
+    let names = Vec::from_iter(exercises.iter().map(|exercise| exercise.name.clone()));
+    let target = format!("{} ({})", count(names.len(), "exercise"), first_few(&names));
+    let losses = rewind::lost_to_reset(context, &exercises);
+    if !is_confirmed && !question::confirm(&target, &losses, None)? {
         return output::lines([CANCELED]);
     }
 
     let reset = rewind::reset_selected(context, &exercises)?;
     if exercises.len() == 1 {
-        return output::lines(describe(context, &reset));
+        return output::lines(describe(context, &reset, losses));
     }
 
-    let names = Vec::from_iter(exercises.into_iter().map(|exercise| exercise.name));
-    let headline = format!(
-        "Reset {}: {}.",
-        count(names.len(), "exercise"),
-        first_few(&names)
-    );
+    let headline = format!("Reset {target}.");
     output::lines(describe_bulk(context, headline, &reset))
 }
 
-fn reset_part(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> {
+fn reset_part(context: &mut Context, exercise: &Exercise, losses: Losses) -> anyhow::Result<()> {
     let exercise = setup::open_version(context, exercise)?;
     let name = &exercise.name;
-    let part = rewind::part_to_reset(&exercise, &context.store)?;
 
     let copy = WorkingCopy::new(&context.workspace, &context.course, &exercise);
+    let part = rewind::part_to_reset(copy, &context.store)?;
     let saved = rewind::reset_part(copy, &mut context.store)?;
 
     if !context.store.operation_has_steps() {
@@ -154,6 +172,7 @@ fn reset_part(context: &mut Context, exercise: &Exercise) -> anyhow::Result<()> 
     let mut lines = vec![format!(
         "Reset {name} to the start of part {part}. No pass was removed."
     )];
+    lines.extend(other_losses(losses));
     lines.extend(saved.describe(&context.workspace));
     lines.push(WAY_BACK.into());
     output::lines(lines)
@@ -163,6 +182,7 @@ fn reset_stage_to(
     context: &mut Context,
     stage: &Exercise,
     language: Language,
+    losses: Losses,
 ) -> anyhow::Result<()> {
     let reset = rewind::reset_stage_to(context, stage, language)?;
     let dir = paths::shown(stage.code_dir());
@@ -180,12 +200,12 @@ fn reset_stage_to(
     if previous.is_some_and(|it| context.store.progress().is_bypassed(&it.name)) {
         lines.push("The earlier stages that you haven't passed now count as skipped.".into());
     }
-    lines.extend(consequences(context, &reset));
+    lines.extend(consequences(context, &reset, losses));
     output::lines(lines)
 }
 
 /// Describes the reset of one exercise.
-fn describe(context: &Context, reset: &Reset) -> Vec<String> {
+fn describe(context: &Context, reset: &Reset, losses: Losses) -> Vec<String> {
     let mut lines = Vec::new();
     for ResetCode { exercise, .. } in &reset.code {
         let name = &exercise.name;
@@ -205,13 +225,24 @@ fn describe(context: &Context, reset: &Reset) -> Vec<String> {
         });
     }
 
-    lines.extend(consequences(context, reset));
+    lines.extend(consequences(context, reset, losses));
     lines
 }
 
-/// Says which passes the reset of one exercise has removed, and where its code went.
-fn consequences(context: &Context, reset: &Reset) -> Vec<String> {
+/// Names the losses that a reset's other lines don't mention.
+fn other_losses(losses: Losses) -> Option<String> {
+    let others = Losses {
+        hints: losses.hints,
+        other_stages: losses.other_stages,
+        ..Losses::default()
+    };
+    Some(format!("Removed {}.", others.describe()?))
+}
+
+/// Says what the reset of one exercise has removed, and where its code went.
+fn consequences(context: &Context, reset: &Reset, losses: Losses) -> Vec<String> {
     let mut lines = reset.results.describe();
+    lines.extend(other_losses(losses));
     if let [name] = &reset.results.removed_passes[..] {
         lines.push(format!(
             "It is pending again. Run `backlings watch {name}` to work on it."

@@ -19,12 +19,11 @@ fn terminal(project: &TestProject, args: &[&str]) -> Terminal {
 }
 
 #[test]
-fn every_command_names_the_other_stage_before_it_removes_its_work() {
+fn a_question_names_the_other_stage_whose_work_is_at_stake() {
     let project = at_the_second_stage();
 
     for args in [
-        &["reset", "one"][..],
-        &["reset", "one", "--language", "sh"],
+        &["reset", "one", "--language", "sh"][..],
         &["reset", "status=done"],
     ] {
         let mut terminal = terminal(&project, args);
@@ -39,14 +38,12 @@ fn every_command_names_the_other_stage_before_it_removes_its_work() {
 }
 
 #[test]
-fn a_named_stage_is_reset_at_once_if_no_other_work_is_at_stake() {
+fn a_named_stage_is_reset_at_once_and_says_what_it_removed() {
     let project = at_the_second_stage();
-    terminal(&project, &["reset", "one", "--yes"]).wait_for_exit();
-    assert_eq!(project.read_own("main.sh"), script(""));
+    let screen = terminal(&project, &["reset", "one"]).wait_for_text("to go back");
 
-    // The first reset has already removed the work on the second stage.
-    write(&project.own("main.sh"), &script("again"));
-    terminal(&project, &["reset", "one"]).wait_for_exit();
+    assert!(screen.contains("Removed your pass of one."), "{screen}");
+    assert!(screen.contains("Removed your work on two."), "{screen}");
     assert_eq!(project.read_own("main.sh"), script(""));
 }
 
@@ -88,7 +85,26 @@ fn a_part_is_not_offered_if_the_code_is_at_its_start() {
     watch.wait_for_text("long.rs");
     watch.send("x");
     let screen = watch.wait_for("the question", |screen| {
-        screen.contains("your 1 passed part") && screen.contains("cancel")
+        screen.contains("1 passed part") && screen.contains("cancel")
     });
     assert!(!screen.contains("reset this part"), "{screen}");
+
+    watch.send("y");
+    watch.wait_for_text("Nothing was reset");
+    watch.send("xa");
+    watch.wait_for_text("Reset long. Press u to undo.");
+}
+
+#[test]
+fn resetting_the_broken_part_of_a_passed_exercise_keeps_the_pass() {
+    let project = with_parts();
+    project.save("long", &parts_code(1));
+    project.fail(1, &["run", "long"]);
+    project.mark_done("long");
+    project.save("long", &format!("{}// broken", parts_code(1)));
+    project.fail(1, &["run", "long"]);
+
+    let text = project.succeed(&["reset", "long", "--part"]);
+    assert!(text.contains("start of part 2"), "{text}");
+    assert!(project.is_done("long"));
 }

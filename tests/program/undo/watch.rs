@@ -11,7 +11,7 @@ fn watch(project: &TestProject) -> Terminal {
 }
 
 #[test]
-fn x_offers_the_part_and_u_undoes_that_after_a_restart() {
+fn x_and_y_reset_the_part_and_u_undoes_that_after_a_restart() {
     let project = with_parts();
     let code = || fs::read_to_string(project.file("long")).unwrap();
     project.save("long", &parts_code(1));
@@ -22,8 +22,8 @@ fn x_offers_the_part_and_u_undoes_that_after_a_restart() {
     terminal.wait_for_text("long.rs");
     terminal.send("x");
     terminal.wait_for_text("reset this part");
-    terminal.send("p");
-    terminal.wait_for_text("Reset long to the start of part 2");
+    terminal.send("y");
+    terminal.wait_for_text("Reset part 2 of long.");
     assert_has(&code(), &parts_code(1));
     terminal.send("q");
     terminal.wait_for_exit();

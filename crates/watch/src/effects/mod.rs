@@ -188,8 +188,7 @@ impl EffectRunner {
             }
             Effect::CopyEdit(item) => return self.copy_edit(item),
             Effect::PreviewReset(name) => events.extend(self.preview_reset(&name)),
-            Effect::Reset(item, size) => return self.reset(item, size),
-            Effect::ResetOther(name) => return self.reset_other(&name),
+            Effect::Reset(name, size) => return self.reset(&name, size),
             Effect::ToggleSkip(name) => return self.toggle_skip(name),
             Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
             Effect::ApplyPatch(item) => events = self.apply_patch(item),

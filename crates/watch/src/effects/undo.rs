@@ -4,9 +4,8 @@ use anyhow::Result;
 use backlings_base::text::first_few;
 use backlings_course::Exercise;
 use backlings_progress::{Direction, Progress};
-use backlings_study::passed_parts;
 use backlings_workspace::files::Saved;
-use backlings_workspace::rewind::ResetPreview;
+use backlings_workspace::rewind::{Losses, ResetPreview};
 use backlings_workspace::{WorkingCopy, answers, rewind, setup};
 use jiff::Timestamp;
 
@@ -16,12 +15,8 @@ use crate::session::{Event, Notice, Outcome, Question, Reload, ResetSize};
 impl EffectRunner {
     pub(super) fn preview_reset(&self, name: &str) -> Option<Event> {
         let exercise = self.version_to_reset(name)?;
-        Some(Event::ResetPreviewed(self.reset_preview(&exercise)))
-    }
-
-    fn reset_preview(&self, exercise: &Exercise) -> ResetPreview {
-        let copy = WorkingCopy::new(&self.workspace, self.course(), exercise);
-        ResetPreview::of(copy, &self.store)
+        let copy = WorkingCopy::new(&self.workspace, self.course(), &exercise);
+        Some(Event::ResetPreviewed(ResetPreview::of(copy, &self.store)))
     }
 
     /// Returns the version of an exercise that is on screen, or else the one that the learner works on.
@@ -36,37 +31,29 @@ impl EffectRunner {
         Some(answers::version_to_judge(copy, self.progress()))
     }
 
-    pub(super) fn reset(&mut self, item: usize, size: ResetSize) -> Result<Vec<Event>> {
-        let name = self.exercise(item).name.clone();
-        let part = passed_parts(&self.store, self.exercise(item)) + 1;
-        let preview = self.reset_preview(self.exercise(item));
-
-        let (copy, store) = self.editing(item);
-        let (saved, result) = match size {
-            ResetSize::Exercise => (rewind::reset(copy, store)?, reset_result(&name, &preview)),
-            ResetSize::Part => (
-                rewind::reset_part(copy, store)?,
-                format!("Reset {name} to the start of part {part}."),
-            ),
-        };
-
-        let mut events = vec![Event::Replaced];
-        events.extend(self.reset_report(&name, result, &saved));
-        Ok(self.after_replacement(events))
-    }
-
-    /// Resets an exercise from the list.
-    pub(super) fn reset_other(&mut self, name: &str) -> Result<Vec<Event>> {
+    pub(super) fn reset(&mut self, name: &str, size: ResetSize) -> Result<Vec<Event>> {
         let Some(exercise) = self.version_to_reset(name) else {
             return Ok(Vec::new());
         };
         let before = self.progress().clone();
-        let result = reset_result(name, &self.reset_preview(&exercise));
 
         let course = self.exercise_list.course();
         setup::install_version(&self.workspace, course, &exercise)?;
         let copy = WorkingCopy::new(&self.workspace, course, &exercise);
-        let saved = rewind::reset(copy, &mut self.store)?;
+        let preview = ResetPreview::of(copy, &self.store);
+
+        let (saved, result) = match (size, preview.part) {
+            (ResetSize::Part, Some(part)) => (
+                rewind::reset_part(copy, &mut self.store)?,
+                reset_result(&format!("part {} of {name}", part.number), &part.losses),
+            ),
+            // Another terminal has passed or reset the part since the question.
+            (ResetSize::Part, None) => return Ok(Vec::from_iter(self.preview_reset(name))),
+            (ResetSize::Exercise, _) => (
+                rewind::reset(copy, &mut self.store)?,
+                reset_result(name, &preview.whole),
+            ),
+        };
 
         let mut events = Vec::new();
         // The stages of a project share their code, so the current one may need a new verdict.
@@ -87,7 +74,10 @@ impl EffectRunner {
         if self.store.operation_has_steps() {
             events.push(Event::Outcome(Outcome::undoable(result)));
         } else {
-            sentences.insert(0, format!("There is nothing to reset in {name}."));
+            sentences.insert(
+                0,
+                format!("Nothing was reset, because you have no new edits in {name}."),
+            );
         }
         events.extend(notice_of(&sentences));
         events
@@ -104,7 +94,7 @@ impl EffectRunner {
             )))]);
         };
 
-        if !is_confirmed && let Some(text) = reversal.question(Timestamp::now()) {
+        if !is_confirmed && let Some(text) = reversal.question(Timestamp::now(), &self.store) {
             return Ok(vec![Event::Ask(Question::Undo { text })]);
         }
 
@@ -145,13 +135,13 @@ impl EffectRunner {
     }
 }
 
-fn reset_result(name: &str, preview: &ResetPreview) -> String {
-    if preview.other_stages.is_empty() {
-        return format!("Reset {name}.");
+fn reset_result(target: &str, losses: &Losses) -> String {
+    if losses.other_stages.is_empty() {
+        return format!("Reset {target}.");
     }
 
-    let other_stages = first_few(&preview.other_stages);
-    format!("Reset {name}, and removed your work on {other_stages}.")
+    let other_stages = first_few(&losses.other_stages);
+    format!("Reset {target}, and removed your work on {other_stages}.")
 }
 
 fn notice_of(sentences: &[String]) -> Option<Event> {

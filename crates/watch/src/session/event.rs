@@ -402,10 +402,8 @@ pub enum Effect {
     CopyEdit(usize),
     /// Work out what a reset of the named exercise would remove.
     PreviewReset(String),
-    /// Reset this item.
-    Reset(usize, super::ResetSize),
-    /// Reset the named exercise, which isn't the current one.
-    ResetOther(String),
+    /// Reset the named exercise.
+    Reset(String, super::ResetSize),
     /// Skip the named exercise, or stop skipping it.
     ToggleSkip(String),
     /// Installs a stage's starting code.

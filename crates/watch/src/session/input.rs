@@ -73,9 +73,9 @@ impl Session {
     }
 
     fn list_key(&mut self, mut list: List, key: Key) -> Vec<Effect> {
-        if let Some((index, _)) = list.to_reset.take() {
+        if let Some(preview) = list.to_reset.take() {
             self.overlay = Some(Overlay::List(list));
-            return self.answer_list_reset(index, key);
+            return self.answer_reset(&preview, key);
         }
 
         match list.key(key, &self.searchable(), self.page()) {

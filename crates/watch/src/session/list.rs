@@ -101,8 +101,8 @@ pub struct List {
     /// The matching items, in roadmap order. Indices past the session's items refer to the rest of
     /// the course.
     pub visible: Vec<usize>,
-    /// The item that the learner is being asked whether to reset, and what that would do.
-    pub to_reset: Option<(usize, ResetPreview)>,
+    /// The reset that the learner is being asked about.
+    pub to_reset: Option<ResetPreview>,
 }
 
 /// The result of a key press in the list.

@@ -52,6 +52,7 @@ pub use list::{List, Picked};
 pub(crate) use pager::unstyled;
 pub use pager::{Document, Pager, Search, Source};
 pub use reset::ResetSize;
+pub(crate) use reset::{reset_keys, reset_question};
 pub use stage::{CodeOffers, Stage};
 pub use stage_check::CheckEvent;
 use stage_check::RunningCheck;
@@ -347,7 +348,7 @@ impl Session {
             Event::ReturnTo(place) => self.sequence.return_to = place,
             Event::MainRan(item, run) => self.main_ran(item, run),
             Event::Sequence(sequence) => self.sequence = *sequence,
-            Event::ResetPreviewed(preview) => self.ask_to_reset(preview),
+            Event::ResetPreviewed(preview) => return self.ask_to_reset(preview),
             Event::Replaced => return self.replaced(),
             Event::Outcome(outcome) => self.outcome = Some(outcome),
             Event::Watching(how) => {

@@ -14,7 +14,7 @@ use super::key_row::{self, Rows};
 use super::status::status;
 use super::{file, hints, layout, notice, own_main, part_pass, pass, stage_check, task};
 use crate::keybindings::Action;
-use crate::session::{AgendaPanel, Notice, Overlay, Question, Session, Work};
+use crate::session::{AgendaPanel, Notice, Overlay, Question, Session, Work, reset_question};
 
 /// Fewer rows than these say too little to be shown above a hint.
 const MIN_ROWS_ABOVE_HINT: usize = 3;
@@ -155,7 +155,7 @@ fn notice_lines(session: &Session, rows: usize) -> Vec<String> {
 
 fn question_text(session: &Session, question: &Question) -> String {
     match question {
-        Question::Reset(preview) => session.reset_question(preview),
+        Question::Reset(preview) => reset_question(preview),
         Question::Join => format!(
             "{} has your own code. Switch to the starting code? The stages that you skip won't \
                  count as passed. Your code will be saved, and u undoes the switch. (y/n)",

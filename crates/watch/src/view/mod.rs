@@ -28,7 +28,7 @@ use backlings_base::text;
 use backlings_ui::{Tone, bar};
 
 use crate::keybindings::{self, Action, FOOTER};
-use crate::session::{Overlay, Question, Session};
+use crate::session::{Overlay, Question, Session, reset_keys};
 pub(crate) use layout::ScreenLayout;
 use line::{GAP, fit_keys, justify, keys_width, rule};
 pub(crate) use transcript::Transcript;
@@ -191,13 +191,7 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
                 ("any other key", "continue"),
             ]);
         }
-        Question::Reset(preview) if preview.part.is_some() => {
-            return Some(vec![
-                ("p", "reset this part"),
-                ("y", "start over"),
-                ("any other key", "cancel"),
-            ]);
-        }
+        Question::Reset(preview) => return Some(reset_keys(preview)),
         Question::MoveOn => {
             return Some(vec![
                 ("n", "leave for later"),
@@ -207,7 +201,6 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
         }
         Question::UnlockHints => "show hint",
         Question::ShowSolution => "show solution",
-        Question::Reset(_) => "reset",
         Question::Undo { .. } => "undo",
         Question::Review(..) => "review",
         Question::Mock(_) => "start",

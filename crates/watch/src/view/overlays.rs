@@ -7,7 +7,9 @@ use backlings_ui::{Mark, Style, Tone, sanitize};
 use super::line::{fit_keys, justify};
 use super::notice;
 use super::status::status;
-use crate::session::{Document, List, Notice, Pager, Search, Session, unstyled};
+use crate::session::{
+    Document, List, Notice, Pager, Search, Session, reset_keys, reset_question, unstyled,
+};
 
 /// In a narrower list, the status and the difficulty would leave no room for the title.
 const MIN_WIDTH_FOR_FACTS: usize = 60;
@@ -126,11 +128,9 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
     lines.resize(rows, String::new());
     lines.extend(message);
 
-    let keys = if list.to_reset.is_some() {
-        vec![
-            ("y".to_string(), "reset"),
-            ("any other key".into(), "cancel"),
-        ]
+    let keys = if let Some(preview) = &list.to_reset {
+        let keys = reset_keys(preview).into_iter();
+        keys.map(|(key, label)| (key.to_string(), label)).collect()
     } else if list.typing {
         vec![
             ("Enter".to_string(), "open"),
@@ -155,10 +155,7 @@ pub(super) fn list(session: &Session, list: &List) -> Vec<String> {
 /// Renders the question about a reset, or else its outcome and the notice. They take at most half of the
 /// page.
 fn list_message(session: &Session, list: &List) -> Vec<String> {
-    let question = list
-        .to_reset
-        .as_ref()
-        .map(|(index, preview)| Notice::warn(session.list_reset_question(*index, preview)));
+    let question = list.to_reset.as_ref().map(reset_question).map(Notice::warn);
 
     let mut lines = Vec::from_iter(notice::outcome(session));
     if let Some(message) = question.as_ref().or(session.notice.as_ref()) {

@@ -18,3 +18,4 @@ pub(crate) use current_part::cache_failing_part;
 pub(crate) use inactive::{
     has_inactive_answer, inactive_answers_file, mark_as_inactive, other_versions,
 };
+pub(crate) use started::are_starting_files;

@@ -1,6 +1,6 @@
 //! Decides whether the learner has changed an exercise's starting code.
 
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, File};
 use backlings_judge::Sources;
 use backlings_judge::formatting::is_equivalent;
 
@@ -23,14 +23,22 @@ pub fn has_changes(context: &Context, version: &Exercise) -> bool {
 
 /// Returns whether `sources` is the stub, apart from line endings and formatting.
 pub fn is_untouched(copy: WorkingCopy<'_>, sources: &Sources) -> bool {
+    match ProjectCode::edited_in(copy) {
+        Some(project) => project.is_untouched(sources),
+        None => are_starting_files(copy, &sources.files),
+    }
+}
+
+/// Returns whether each of an exercise's `files` is its stub, apart from line endings and formatting.
+pub(crate) fn are_starting_files<'f>(
+    copy: WorkingCopy<'_>,
+    files: impl IntoIterator<Item = &'f File>,
+) -> bool {
     let workspace = copy.workspace;
     let exercise = copy.exercise;
-    if exercise.edits_project() {
-        return ProjectCode::new(workspace, copy.course, exercise).is_untouched(sources);
-    }
 
     let start = files::starting_files(copy).map_or(Vec::new(), |start| start.files);
-    sources.files.iter().all(|file| {
+    files.into_iter().all(|file| {
         let stub = start.iter().find(|stub| stub.name == file.name);
         stub.is_some_and(|stub| is_equivalent(&file.name, &stub.bytes, &file.bytes))
             || files::matches_base(workspace, exercise, &file.name, &file.bytes)

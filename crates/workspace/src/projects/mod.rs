@@ -50,7 +50,7 @@ pub use ticket::{TicketRepository, exercise_to_open, sources_without_opening};
 
 pub(crate) use changes::Current;
 pub(crate) use error::ResetError;
-pub(crate) use notes::{Notes, is_note};
+pub(crate) use notes::{Notes, is_note, split_notes};
 pub(crate) use provenance::{Provided, has_later_reference};
 pub(crate) use replace::Replacement;
 pub(crate) use snapshot::{load_tree, snapshot_contents};
@@ -289,22 +289,31 @@ impl<'a> ProjectCode<'a> {
     }
 
     /// Returns whether a project is missing, or is a starter that the learner hasn't edited.
-    fn has_only_starter(&self) -> bool {
-        let course = self.course;
-        let first = self.stage;
-
+    pub(crate) fn has_only_starter(&self) -> bool {
         // A project that can't be read may well hold the learner's work.
-        let Ok(current) = project_files(self.workspace, first) else {
-            return false;
-        };
+        let current = project_files(self.workspace, self.stage);
+        current.is_ok_and(|files| files.is_empty() || self.is_starter(&files))
+    }
 
-        let is_starter = |language: &Language| {
-            let starter = course.starter(first, *language);
-            starter.is_ok_and(|starter| self.is_same_code(&starter.into(), &current))
+    /// Returns whether `files` are the project's starter in any language, apart from formatting.
+    pub(crate) fn is_starter(&self, files: &[File]) -> bool {
+        let is_same = |language: &Language| {
+            let starter = self.course.starter(self.stage, *language);
+            starter.is_ok_and(|starter| self.is_same_code(&starter.into(), files))
         };
-        current.is_empty()
-            || course.project_languages(first).iter().any(is_starter)
-            || self.is_former_starter(&current)
+        let languages = self.course.project_languages(self.stage);
+        languages.iter().any(is_same) || self.is_former_starter(files)
+    }
+
+    /// Returns whether the project differs from what the stage began from. A missing project doesn't.
+    pub(crate) fn has_edits(&self) -> bool {
+        let current = project_files(self.workspace, self.stage);
+        !current.is_ok_and(|it| it.is_empty() || self.is_untouched(&Sources::from_files(it)))
+    }
+
+    /// Returns whether the project is `code`, apart from its notes and what tools change.
+    pub(crate) fn has_code(&self, code: &ProjectTree) -> bool {
+        project_files(self.workspace, self.stage).is_ok_and(|files| self.is_same_code(code, &files))
     }
 
     /// Returns the code that a stage began from. For a stage that hasn't begun, that is the start

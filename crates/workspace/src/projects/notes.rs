@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::path::Path;
 
-use backlings_course::{Course, Exercise};
+use backlings_course::{Course, Exercise, File};
 use backlings_judge::ProjectTree;
 
 const PROSE_EXTENSIONS: [&str; 5] = ["md", "markdown", "org", "rst", "adoc"];
@@ -64,6 +64,17 @@ impl Notes {
         }
         ProjectTree::new(new.files, new.attributes)
     }
+}
+
+/// Splits a project's files into the learner's own notes and the rest.
+pub(crate) fn split_notes(
+    course: &Course,
+    stage: &Exercise,
+    files: Vec<File>,
+) -> (Vec<File>, Vec<File>) {
+    let provided = provided_names(course, stage);
+    let is_own_note = |file: &File| is_note(&file.name) && !provided.contains(&file.name);
+    files.into_iter().partition(is_own_note)
 }
 
 /// Returns the names of the files in the course's own code for a project or a ticket.

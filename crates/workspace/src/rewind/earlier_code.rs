@@ -15,7 +15,8 @@ use backlings_study::current_names;
 
 use super::code_id::{CodeChoice, CodeId};
 use super::damage::{self, HOW_TO_FETCH};
-use crate::files::{self, Contents, EDITED_TESTS, FORMATTING};
+use super::owner::{Owner, owner_of};
+use crate::files::{self, Contents, EDITED_TESTS};
 use crate::projects::{self, Current, TicketRepository};
 use crate::{Context, WorkingCopy, answers};
 
@@ -24,6 +25,7 @@ use crate::{Context, WorkingCopy, answers};
 pub struct EarlierCode {
     pub snapshot: Snapshot,
     pub origin: Origin,
+    pub owner: Owner,
 }
 
 impl EarlierCode {
@@ -35,16 +37,28 @@ impl EarlierCode {
         }
     }
 
-    fn saved(snapshot: Snapshot, log: &SnapshotLog) -> Self {
-        let results = log.results(&snapshot).cloned();
-        let origin = results.map_or(Origin::EarlierRelease, Origin::Saved);
-        Self { snapshot, origin }
+    fn saved(snapshot: Snapshot, owner: Owner, log: &SnapshotLog) -> Self {
+        let mut results = log.results(&snapshot).cloned();
+        if let Some(results) = &mut results
+            && owner == Owner::Starter
+        {
+            // Starting code has earned none of the results that the learner had when it was saved.
+            results.done.clear();
+            results.parts.clear();
+        }
+
+        Self {
+            snapshot,
+            origin: results.map_or(Origin::EarlierRelease, Origin::Saved),
+            owner,
+        }
     }
 
-    fn tested(revision: Revision) -> Self {
+    fn tested(revision: Revision, owner: Owner) -> Self {
         Self {
             snapshot: revision.snapshot,
             origin: Origin::Tested(revision.tested),
+            owner,
         }
     }
 }
@@ -67,7 +81,8 @@ pub struct Comparison {
 }
 
 /// Returns the earlier code that differs from the current files, in the order of its numbers: the
-/// [snapshots](restorable_snapshots) and passing revisions, and then the other revisions, newest first.
+/// [snapshots](restorable_snapshots) and passing revisions, then the other revisions, and then any
+/// starting code. Each group has the newest first.
 ///
 /// # Errors
 /// Fails if the snapshots or the history are unreadable.
@@ -76,32 +91,31 @@ pub(super) fn earlier_code(
     store: &Store,
 ) -> Result<Vec<EarlierCode>, StateError> {
     let log = snapshot_log(copy, store)?;
+    let owner_of = owner_of(copy, store);
 
     let mut candidates = Vec::new();
     for snapshot in restorable_snapshots(copy, store)? {
-        candidates.push(EarlierCode::saved(snapshot, &log));
+        let owner = owner_of(&snapshot);
+        candidates.push(EarlierCode::saved(snapshot, owner, &log));
     }
 
     let differs = differs_from_current(copy, store);
     for revision in store.revisions(&copy.code_folder())? {
         if differs(&revision.snapshot) {
-            candidates.push(EarlierCode::tested(revision));
+            let owner = owner_of(&revision.snapshot);
+            candidates.push(EarlierCode::tested(revision, owner));
         }
     }
 
     candidates.sort_by_key(|code| {
         let time = code.is_milestone(copy.exercise).then_some(code.snapshot.at);
-        (
-            time.is_none(),
-            code.snapshot.why == FORMATTING,
-            Reverse(time),
-        )
+        (code.owner == Owner::Starter, time.is_none(), Reverse(time))
     });
     Ok(candidates)
 }
 
 /// Returns the snapshots that differ from the current files or bring back a ticket's repository,
-/// newest first. Those that only saved a reformatted stub come last.
+/// newest first.
 ///
 /// # Errors
 /// Fails if the snapshots are unreadable.
@@ -112,7 +126,6 @@ fn restorable_snapshots(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<Snap
 
     let mut snapshots = all_snapshots(copy, store)?;
     snapshots.retain(|it| it.why != EDITED_TESTS && (has_repository(it) || differs(it)));
-    snapshots.sort_by_key(|snapshot| snapshot.why == FORMATTING);
     Ok(snapshots)
 }
 
@@ -208,7 +221,7 @@ pub fn missing_snapshots_note(
 }
 
 /// Finds the code that the learner has chosen from [`earlier_code`]. Without a choice, it returns the
-/// first, unless that is a revision that failed.
+/// first that is the learner's own, unless that is a revision that failed.
 ///
 /// # Errors
 /// It is a usage error if there is no such code.
@@ -217,34 +230,37 @@ pub fn find_earlier_code(
     choice: Option<&CodeChoice>,
     store: &Store,
 ) -> anyhow::Result<EarlierCode> {
+    let name = &copy.exercise.name;
     let number = match choice {
         Some(CodeChoice::Id(id)) => return find_by_id(copy, id, store),
-        Some(CodeChoice::Number(number)) => number.get() as usize,
-        None => 1,
+        Some(CodeChoice::Number(number)) => Some(number.get() as usize),
+        None => None,
     };
 
-    let name = &copy.exercise.name;
     let candidates = earlier_code(copy, store)?;
-    let Some(first) = candidates.first() else {
-        bail_usage!(
-            "nothing to restore for {name}: there is no snapshot that differs from your current \
-             files"
-        );
-    };
-    if choice.is_none() && !first.is_milestone(copy.exercise) {
-        bail_usage!(
-            "no snapshot of {name} differs from your files; to choose among the revisions that \
-             you tested recently, run `backlings restore {name} --list`"
-        );
+    if let Some(number) = number
+        && !candidates.is_empty()
+    {
+        let Some(code) = candidates.get(number - 1) else {
+            bail_usage!(
+                "no such snapshot ({name} has {}): list them with `backlings restore {name} --list`",
+                candidates.len()
+            );
+        };
+        return Ok(code.clone());
     }
 
-    let Some(code) = candidates.get(number - 1) else {
-        bail_usage!(
-            "no such snapshot ({name} has {}): list them with `backlings restore {name} --list`",
-            candidates.len()
-        );
-    };
-    Ok(code.clone())
+    match candidates.into_iter().find(|it| it.owner == Owner::Learner) {
+        Some(code) if code.is_milestone(copy.exercise) => Ok(code),
+        Some(_) => bail_usage!(
+            "no snapshot of {name} differs from your files; to choose among the revisions that \
+             you tested recently, run `backlings restore {name} --list`"
+        ),
+        None => bail_usage!(
+            "nothing to restore for {name}: there is no snapshot of your own code that differs from \
+             your current files"
+        ),
+    }
 }
 
 /// Unlike a number, an ID also finds code that isn't listed because it equals the current files.
@@ -252,7 +268,8 @@ fn find_by_id(copy: WorkingCopy<'_>, id: &CodeId, store: &Store) -> anyhow::Resu
     let has_id = |snapshot: &Snapshot| snapshot.why != EDITED_TESTS && CodeId::of(snapshot) == *id;
     if let Some(snapshot) = all_snapshots(copy, store)?.into_iter().find(has_id) {
         let log = snapshot_log(copy, store)?;
-        return Ok(EarlierCode::saved(snapshot, &log));
+        let owner = owner_of(copy, store)(&snapshot);
+        return Ok(EarlierCode::saved(snapshot, owner, &log));
     }
 
     let mut revisions = store.revisions(&copy.code_folder())?.into_iter();
@@ -263,7 +280,8 @@ fn find_by_id(copy: WorkingCopy<'_>, id: &CodeId, store: &Store) -> anyhow::Resu
              restore {name} --list`"
         );
     };
-    Ok(EarlierCode::tested(revision))
+    let owner = owner_of(copy, store)(&revision.snapshot);
+    Ok(EarlierCode::tested(revision, owner))
 }
 
 /// Returns the files that restoring a snapshot would replace or remove, and those that it would write.

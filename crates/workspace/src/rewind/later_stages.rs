@@ -8,17 +8,11 @@ use backlings_study::activity;
 use super::earlier_code::{EarlierCode, Origin};
 use crate::WorkingCopy;
 
-/// Returns remarks about the stages that build on one that was reset.
-pub(super) fn after_reset(copy: WorkingCopy<'_>, store: &Store) -> Vec<String> {
+/// Returns a remark about the passed stages that build on one that was reset.
+pub(super) fn after_reset(copy: WorkingCopy<'_>, store: &Store) -> Option<String> {
     let later_stages = copy.course.later_stages(copy.exercise);
-    if later_stages.is_empty() {
-        return Vec::new();
-    }
-
     let builds_on_it = |name: &str| later_stages.iter().any(|stage| stage.name == name);
-    let mut remarks = Vec::from_iter(passed_remark(copy, store.progress(), builds_on_it));
-    remarks.extend(unfinished_remark(copy, store, builds_on_it));
-    remarks
+    passed_remark(copy, store.progress(), builds_on_it)
 }
 
 /// Returns remarks about the work that the project lacks once it has the reference for a stage, or for the

@@ -9,8 +9,9 @@ use backlings_course::{ContentHash, Exercise, File};
 use backlings_progress::{Results, Snapshot, StateError, Store};
 
 use super::earlier_code::{EarlierCode, Origin, earlier_code, load_snapshot};
-use crate::files::{self, FORMATTING};
-use crate::projects::{self, Provided, TicketRepository};
+use super::owner::Owner;
+use crate::files;
+use crate::projects::{self, TicketRepository};
 use crate::{WorkingCopy, git};
 
 /// A row of `restore --list`.
@@ -24,16 +25,6 @@ pub struct ListedCode {
     pub description: String,
 }
 
-/// Who wrote a version of the code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Owner {
-    Learner,
-    /// It is the reference, without any edit.
-    Reference,
-    /// It is the starting code, apart from its formatting.
-    Starter,
-}
-
 /// Returns one row for each version in [`earlier_code`]. Of identical copies, it lists the one that restores
 /// the most passes.
 ///
@@ -43,10 +34,6 @@ pub fn list_code(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<ListedCode>
     let mut numbered = Vec::from_iter((1..).zip(earlier_code(copy, store)?));
     numbered.sort_by_key(|(_, code)| Reverse(achievement(code)));
 
-    let mut provided = None;
-    if copy.exercise.edits_project() && !numbered.is_empty() {
-        provided = Provided::load(copy.course, copy.exercise).log_error("loading the references");
-    }
     let ticket = TicketRepository::new(copy.workspace, copy.course, copy.exercise);
     let merged_edits = git::merged_edits(copy.workspace, copy.course);
 
@@ -70,7 +57,7 @@ pub fn list_code(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<ListedCode>
         }
         rows.push(ListedCode {
             number,
-            owner: owner(snapshot, &files.unwrap_or_default(), provided.as_ref()),
+            owner: code.owner,
             description,
             snapshot: code.snapshot,
         });
@@ -107,26 +94,6 @@ fn load_version(
 
 fn hash(files: &[File]) -> String {
     ContentHash::of(files.iter().map(|it| (&*it.name, &it.bytes[..]))).to_string()
-}
-
-fn owner(snapshot: &Snapshot, files: &[File], provided: Option<&Provided>) -> Owner {
-    if snapshot.why == FORMATTING {
-        return Owner::Starter;
-    }
-    let Some(provided) = provided else {
-        return Owner::Learner;
-    };
-
-    // A take keeps the learner's notes.
-    let mut without_notes = files.to_vec();
-    without_notes.retain(|file| !projects::is_note(&file.name));
-
-    let is_reference = |files: &[File]| provided.has_code(&projects::code_hash(files));
-    if is_reference(files) || is_reference(&without_notes) {
-        Owner::Reference
-    } else {
-        Owner::Learner
-    }
 }
 
 /// Says what earlier code was, such as "part 2 passed" or "7 of 9 tests".

@@ -7,7 +7,9 @@ mod earlier_code;
 mod interview;
 mod later_stages;
 mod listing;
+mod losses;
 mod merged_edits;
+mod owner;
 mod preview;
 mod reset;
 mod reset_selection;
@@ -26,9 +28,11 @@ pub use earlier_code::{
 };
 pub use interview::reset_for_interview;
 pub use later_stages::lost_to_take;
-pub use listing::{ListedCode, Owner, list_code};
+pub use listing::{ListedCode, list_code};
+pub use losses::Losses;
 pub use merged_edits::{dismiss_merged_edits, merged_edit_notes};
-pub use preview::{PartPreview, ResetPreview, lost_to_starting_code};
+pub use owner::Owner;
+pub use preview::{PartPreview, ResetPreview, lost_to_reset, lost_to_starting_code};
 pub use reset::{
     Reset, ResetCode, added_files_note, part_to_reset, reset, reset_part, reset_selected,
     reset_stage_to,
@@ -36,5 +40,5 @@ pub use reset::{
 pub use reset_selection::{is_reset_filter, select_to_reset};
 pub use restore::restore;
 pub use review::{queue_review, reset_for_review, review};
-pub use start_over::start_over;
+pub use start_over::{lost_to_start_over, start_over};
 pub use undo::{Reversed, next_reversal, reversals};

@@ -8,7 +8,7 @@ use backlings_course::{Course, Exercise, File, Language};
 use backlings_judge::Sources;
 use backlings_progress::{Operation, OperationKind, Snapshot, StateError, Store, WasReset};
 use backlings_study::note::Note;
-use backlings_study::{PassedParts, activity, return_to_needed_stage};
+use backlings_study::{activity, passed_parts, return_to_needed_stage};
 use jiff::Timestamp;
 
 use super::earlier_code::{load_snapshot, snapshot_log};
@@ -216,13 +216,13 @@ pub(super) fn passing_code(
 /// Returns the number of the part that [`reset_part`] goes back to the start of.
 ///
 /// # Errors
-/// It is a usage error if the exercise has no parts, or all of them have passed.
-pub fn part_to_reset(exercise: &Exercise, store: &Store) -> anyhow::Result<usize> {
-    let name = &exercise.name;
-    if exercise.parts.is_empty() {
+/// It is a usage error if the exercise has no parts, or all of them pass.
+pub fn part_to_reset(copy: WorkingCopy<'_>, store: &Store) -> anyhow::Result<usize> {
+    let name = &copy.exercise.name;
+    if copy.exercise.parts.is_empty() {
         bail_usage!("{name} has no parts; to start it over, run `backlings reset {name}`");
     }
-    let Some(number) = PassedParts::of(store.progress(), exercise).current(None) else {
+    let Some(number) = answers::current_part(copy, store.progress()) else {
         bail_usage!(
             "you have passed every part of {name}; `backlings restore {name} --list` lists the \
              code with which each one passed"
@@ -231,32 +231,40 @@ pub fn part_to_reset(exercise: &Exercise, store: &Store) -> anyhow::Result<usize
     Ok(number)
 }
 
-/// Goes back to the code with which the previous part passed. The earlier parts stay passed.
+/// Goes back to the code with which the previous part passed. It never removes a pass.
 ///
 /// # Errors
 /// It is a usage error if there is no such code. See also [`reset`].
 pub fn reset_part(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Saved> {
     let name = &copy.exercise.name;
-    let passed_parts = part_to_reset(copy.exercise, store)? - 1;
+    let previous = part_to_reset(copy, store)? - 1;
 
-    if passed_parts == 0 {
+    if passed_parts(store, copy.exercise) == 0 {
         let mut saved = reset(copy, store)?;
         saved.remarks.extend(later_stages::after_reset(copy, store));
         return Ok(saved);
     }
-    let Some(start) = passing_code(copy, passed_parts, store)? else {
-        bail_usage!(
-            "there is no snapshot of the code that passed part {passed_parts} of {name}, because it \
-             passed in another language or with an earlier release; run `backlings restore {name} \
-             --list` to see what there is, or `backlings reset {name}` to start over"
-        );
-    };
 
-    let remark = damage::check(copy, &start, store)?;
+    let mut start = None;
+    let mut remark = None;
+    if previous > 0 {
+        let Some(snapshot) = passing_code(copy, previous, store)? else {
+            bail_usage!(
+                "there is no snapshot of the code that passed part {previous} of {name}, because it \
+                 passed in another language or with an earlier release; run `backlings restore {name} \
+                 --list` to see what there is, or `backlings reset {name}` to start over"
+            );
+        };
+        remark = damage::check(copy, &snapshot, store)?;
+        start = Some(snapshot);
+    }
 
     let operation = Operation::new(OperationKind::ResetPart, &[name]);
     store.in_operation(operation, |store| {
-        let mut saved = go_back_to(copy, &start, store)?;
+        let mut saved = match &start {
+            Some(snapshot) => go_back_to(copy, snapshot, store)?,
+            None => reset_files(copy, "reset", store)?,
+        };
         saved.remarks.extend(remark);
         if store.operation_has_steps() {
             // A reset in the history would remove the passed parts.

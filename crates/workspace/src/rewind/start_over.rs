@@ -2,9 +2,10 @@
 
 use backlings_course::{Course, Exercise, Language};
 use backlings_progress::{Activity, Operation, OperationKind, Progress, Store, WasReset};
-use backlings_study::activity;
+use backlings_study::{activity, passed_parts};
 use jiff::Timestamp;
 
+use super::losses::Losses;
 use super::reset::{Reset, ResetCode, in_reset, require_readable, restore_start};
 use super::results::ResultChanges;
 use crate::projects::{self, ProjectCode, TicketRepository};
@@ -36,6 +37,31 @@ pub fn start_over(context: &mut Context) -> anyhow::Result<Reset> {
         code,
         results: ResultChanges::between(course, &before, context.store.progress()),
     })
+}
+
+/// Returns what [`start_over`] would remove.
+pub fn lost_to_start_over(context: &Context) -> Losses {
+    let course = &context.course;
+    let progress = context.store.progress();
+
+    let is_edited = |first: &&Exercise| !ProjectCode::of(context, first).has_only_starter();
+    let mut losses = Losses {
+        edits: started_versions(&context.workspace, course, progress).len()
+            + projects::first_stages(course).filter(is_edited).count(),
+        ..Losses::default()
+    };
+
+    for exercise in course.exercises() {
+        let name = &exercise.name;
+        if progress.has_passed_own_tests(name) {
+            losses.passes += 1;
+        } else {
+            losses.parts += passed_parts(&context.store, exercise);
+        }
+        losses.hints += progress.hints_shown(name) as usize;
+        losses.skips += usize::from(progress.is_skipped(name));
+    }
+    losses
 }
 
 fn reset_all_code(

@@ -87,7 +87,18 @@ impl Learner {
     }
 
     fn at_stake(&self, stage: &str) -> Vec<String> {
-        ResetPreview::of(copy(&self.workspace, stage), &self.store).other_stages
+        ResetPreview::of(copy(&self.workspace, stage), &self.store)
+            .whole
+            .other_stages
+    }
+
+    fn write_notes(&self, text: &str) {
+        write(&self.own_file().with_file_name("NOTES.md"), text).unwrap();
+    }
+
+    fn undo_warning(&self) -> Option<String> {
+        let undo = next_reversal(&self.workspace, &COURSE, &self.store, Direction::Undo).unwrap();
+        undo.warning(&self.store)
     }
 
     fn list(&self) -> Vec<ListedCode> {
@@ -245,7 +256,10 @@ fn a_reset_names_the_later_stages_that_lose_their_code() {
     assert_eq!(learner.at_stake(SECOND), [""; 0]);
 
     let second = copy(&learner.workspace, SECOND);
-    assert_eq!(lost_to_starting_code(second, &learner.store), [FIRST]);
+    assert_eq!(
+        lost_to_starting_code(second, &learner.store).other_stages,
+        [FIRST]
+    );
 }
 
 #[test]
@@ -265,4 +279,56 @@ fn work_that_a_reset_has_removed_is_only_at_stake_again_after_an_undo_or_an_atte
     learner.save("again");
     learner.test(SECOND, VerdictKind::TestsFailed);
     assert_eq!(learner.at_stake(FIRST), [SECOND]);
+}
+
+#[test]
+fn a_reset_of_a_stage_that_has_not_begun_names_the_unfinished_one() {
+    let mut learner = Learner::new();
+    learner.write_notes("ideas");
+    let preview = ResetPreview::of(copy(&learner.workspace, FIRST), &learner.store);
+    assert_eq!(preview.whole.describe(), None);
+
+    learner.save("unfinished");
+    learner.test(FIRST, VerdictKind::TestsFailed);
+    assert_eq!(learner.at_stake(SECOND), [FIRST]);
+}
+
+#[test]
+fn restore_never_offers_starting_code_as_the_learners() {
+    let mut learner = Learner::new();
+    learner.write_notes("ideas");
+
+    for stage in [FIRST, SECOND] {
+        learner.save(stage);
+        learner.test(stage, VerdictKind::Passed);
+        reset(copy(&learner.workspace, stage), &mut learner.store).unwrap();
+        learner.reverse(Direction::Undo);
+
+        let copy = copy(&learner.workspace, stage);
+        let mut saved_by_undo = earlier_code(copy, &learner.store).unwrap();
+        saved_by_undo.retain(|code| code.snapshot.why == "undo");
+        assert!(!saved_by_undo.is_empty());
+        assert!(saved_by_undo.iter().all(|it| it.owner == Owner::Starter));
+
+        let default = find_earlier_code(copy, None, &learner.store).ok();
+        assert_eq!(default.is_some(), stage == SECOND);
+        assert!(default.is_none_or(|code| code.snapshot.why != "undo"));
+    }
+}
+
+#[test]
+fn only_new_code_is_a_later_edit() {
+    let mut learner = Learner::new();
+    learner.save("mine");
+    reset(copy(&learner.workspace, FIRST), &mut learner.store).unwrap();
+
+    learner.write_notes("Undo keeps these.");
+    assert_eq!(learner.undo_warning(), None);
+
+    // This is what an interrupted reset or undo leaves.
+    learner.save("mine");
+    assert_eq!(learner.undo_warning(), None);
+
+    learner.save("new");
+    assert!(learner.undo_warning().unwrap().contains("later edits"));
 }

@@ -33,7 +33,7 @@ fn hints_are_revealed_one_at_a_time() {
 }
 
 #[test]
-fn reset_requires_confirmation() {
+fn a_reset_asks_only_if_something_would_be_lost() {
     let mut play = TestSession::new(&[false]);
     play.judged(VerdictKind::TestsFailed);
     assert!(play.keys("x").is_empty());
@@ -42,8 +42,11 @@ fn reset_requires_confirmation() {
     assert!(play.keys("n").is_empty());
     assert_eq!(play.notice(), "Nothing was reset.");
     assert!(play.keys("y").is_empty(), "the prompt is closed");
-    assert_eq!(play.keys("xY"), ["Reset(0, Exercise)"]);
+    assert_eq!(play.keys("xY"), [r#"Reset("a", Exercise)"#]);
     assert_eq!(play.keys("u"), ["Undo { is_confirmed: false }"]);
+
+    play.reset_preview.whole.edits = 0;
+    assert_eq!(play.keys("x"), [r#"Reset("a", Exercise)"#]);
 }
 
 #[test]

@@ -158,17 +158,17 @@ fn the_reason_for_a_reload_is_shown_along_with_a_warning() {
 fn x_asks_before_it_resets_the_selected_exercise_and_the_learner_stays_in_place() {
     let mut play = TestSession::new(&[true, false, false]);
     assert!(play.keys("lkx").is_empty());
-    assert!(play.screen().contains("Reset a? That removes your pass."));
+    assert!(play.screen().contains("Reset a? That removes your edits."));
 
     assert!(play.keys("j").is_empty());
     assert_eq!(shown(&play).1, 0);
 
-    assert_eq!(play.keys("xy"), ["ResetOther(\"a\")"]);
+    assert_eq!(play.keys("xy"), [r#"Reset("a", Exercise)"#]);
     play.event(Event::Notice(Notice::good("Reset a.")));
     assert!(play.screen().contains("Reset a."));
     assert_eq!((shown(&play).1, play.session.current()), (0, 1));
 
-    assert_eq!(play.keys("jxy"), ["Reset(1, Exercise)"]);
+    assert_eq!(play.keys("jxy"), [r#"Reset("b", Exercise)"#]);
 }
 
 #[test]

@@ -16,6 +16,7 @@ use std::sync::Arc;
 
 use backlings_course::{ContentHash, Difficulty, File};
 use backlings_judge::{Diagnostic, Failure, Level, Sources, Verdict, VerdictKind};
+use backlings_workspace::rewind::Losses;
 
 use super::*;
 use crate::keybindings::Key;
@@ -160,17 +161,23 @@ impl TestSession {
         Self {
             session,
             now: Duration::ZERO,
-            reset_preview: ResetPreview::default(),
+            reset_preview: ResetPreview {
+                whole: Losses {
+                    edits: 1,
+                    ..Losses::default()
+                },
+                ..ResetPreview::default()
+            },
         }
     }
 
     pub fn event(&mut self, event: Event) -> Vec<String> {
         let mut effects = self.session.update(event, self.now);
-        if effects
-            .pop_if(|it| matches!(it, Effect::PreviewReset(_)))
-            .is_some()
-        {
-            self.event(Event::ResetPreviewed(self.reset_preview.clone()));
+        if let [.., Effect::PreviewReset(name)] = &effects[..] {
+            self.reset_preview.name.clone_from(name);
+            effects.pop();
+            let preview = Event::ResetPreviewed(self.reset_preview.clone());
+            effects.extend(self.session.update(preview, self.now));
         }
         brief(&effects)
     }

@@ -86,19 +86,21 @@ fn the_chapter_opens_at_the_section_of_the_current_part() {
 }
 
 #[test]
-fn a_reset_offers_the_current_part_only_if_that_changes_something() {
+fn y_resets_only_the_current_part_on_the_main_screen_and_in_the_list() {
     let (mut play, verdict) = halfway();
     play.judgement(Some(verdict), None);
-    assert!(play.keys("nxp").is_empty());
+    assert!(play.keys("nxa").is_empty());
 
     play.reset_preview.part = Some(backlings_workspace::rewind::PartPreview {
         number: 2,
-        other_stages: vec!["later".into()],
+        losses: play.reset_preview.whole.clone(),
     });
-    play.keys("x");
-    assert!(play.screen().contains("removes your work"));
-    assert!(play.screen().contains("start of part 2"));
-    assert_eq!(play.keys("p"), ["Reset(0, Part)"]);
+    for keys in ["x", "lx"] {
+        play.keys(keys);
+        assert!(play.screen().contains("Reset part 2 of a?"));
+        assert_eq!(play.keys("y"), [r#"Reset("a", Part)"#]);
+        assert_eq!(play.keys("xa"), [r#"Reset("a", Exercise)"#]);
+    }
 }
 
 #[test]

@@ -315,7 +315,7 @@ fn reset_on_the_pass_screen_applies_to_the_exercise_that_passed() {
     play.keys("x");
     play.judged(VerdictKind::Passed);
     assert!(play.screen().contains("Reset a?"), "{}", play.screen());
-    assert_eq!(play.keys("y"), ["Reset(0, Exercise)"]);
+    assert_eq!(play.keys("y"), [r#"Reset("a", Exercise)"#]);
 }
 
 #[test]

@@ -99,7 +99,7 @@ fn a_missing_file_is_reported_and_reset_restores_it() {
         on_disk: None,
     };
     assert!(play.event(late).is_empty());
-    assert_eq!(play.keys("xy"), ["Reset(0, Exercise)"]);
+    assert_eq!(play.keys("xy"), [r#"Reset("a", Exercise)"#]);
     assert_eq!(play.event(Event::Replaced), ["Judge(3, 0)"]);
     assert_eq!(
         play.judged(VerdictKind::TestsFailed),

@@ -3,7 +3,7 @@
 use backlings_base::paths;
 use backlings_base::text::{count, first_few};
 use backlings_course::Exercise;
-use backlings_progress::{Direction, LaterWork, OperationKind, Undoable};
+use backlings_progress::{Direction, LaterWork, OperationKind, Store, Undoable};
 use jiff::{SignedDuration, Timestamp};
 
 use super::{Reversal, Reversed};
@@ -53,14 +53,14 @@ impl Reversal<'_> {
     }
 
     /// Returns what to ask before undoing an operation that is old, or that work has followed.
-    pub fn question(&self, now: Timestamp) -> Option<String> {
+    pub fn question(&self, now: Timestamp, store: &Store) -> Option<String> {
         let age = now.duration_since(self.time());
         let mut question = format!("Undo {} from {}?", self.name(), ago(age));
 
         if self.takes_back_passes {
             question += " That also takes back what the reference passed.";
         }
-        if let Some(warning) = self.warning() {
+        if let Some(warning) = self.warning(store) {
             return Some(format!("{question} {warning}"));
         }
         if self.takes_back_passes {
@@ -72,8 +72,8 @@ impl Reversal<'_> {
     }
 
     /// Names the later work that would be replaced, if there is any.
-    pub fn warning(&self) -> Option<String> {
-        let edited = self.edited_code();
+    pub fn warning(&self, store: &Store) -> Option<String> {
+        let edited = self.edited_code(store);
         let work = later_edits(&edited, &self.passes_with(&edited))?;
         Some(format!("That replaces {work}. The edits will be saved."))
     }

@@ -5,15 +5,45 @@ use std::fs;
 use anyhow::{Context as _, ensure};
 use backlings_base::paths;
 use backlings_course::File;
-use backlings_progress::Store;
+use backlings_progress::{StateError, Store};
 
-use crate::files::{self, FormerFile, ReplacedFiles, Saved};
+use crate::files::{self, Contents, FormerFile, ReplacedFiles, Saved};
 use crate::rewind::earlier_code::load_snapshot;
-use crate::{WorkingCopy, projects, setup};
+use crate::{WorkingCopy, answers, projects, setup};
 
-pub(super) fn has_edited_files(copy: WorkingCopy<'_>, replaced: &ReplacedFiles) -> bool {
+pub(super) fn has_edited_files(
+    copy: WorkingCopy<'_>,
+    replaced: &ReplacedFiles,
+    store: &Store,
+) -> bool {
     let dir = copy.workspace.dir(copy.exercise);
-    files::files_hash(&dir, replaced.files.keys(), &[]) != replaced.result
+    if files::files_hash(&dir, replaced.files.keys(), &[]) == replaced.result {
+        return false;
+    }
+
+    let former = saved_files(copy, replaced, store).unwrap_or_default();
+    replaced.files.keys().any(|name| {
+        let name = files::current_file_name(copy.exercise, name);
+        match Contents::of(&dir.join(&name)) {
+            Contents::Missing => false,
+            Contents::Opaque => true,
+            Contents::Bytes(bytes) => {
+                let file = File::new(name, bytes);
+                !former.contains(&file) && !answers::are_starting_files(copy, [&file])
+            }
+        }
+    })
+}
+
+fn saved_files(
+    copy: WorkingCopy<'_>,
+    replaced: &ReplacedFiles,
+    store: &Store,
+) -> Result<Vec<File>, StateError> {
+    match &replaced.snapshot {
+        Some(name) => load_snapshot(copy.exercise, &store.snapshot(name)?, store),
+        None => Ok(Vec::new()),
+    }
 }
 
 /// Reverts each file that a step replaced, after saving the learner's later edits.
@@ -27,10 +57,7 @@ pub(super) fn put_back_files(
     let exercise = copy.exercise;
     setup::install_version(workspace, copy.course, exercise)?;
 
-    let saved_files = match &replaced.snapshot {
-        Some(name) => load_snapshot(copy.exercise, &store.snapshot(name)?, store)?,
-        None => Vec::new(),
-    };
+    let saved_files = saved_files(copy, replaced, store)?;
 
     let mut to_write = Vec::new();
     let mut to_delete = Vec::new();

@@ -159,7 +159,7 @@ impl Reversal<'_> {
         self.check_snapshots(store)?;
 
         let before = store.progress().clone();
-        let later_passes = self.passes_with(&self.edited_code());
+        let later_passes = self.passes_with(&self.edited_code(store));
 
         let mut result = store.in_reversal(&self.undoable, |store| self.put_back(store));
         if store.operation_has_steps() {
@@ -176,6 +176,11 @@ impl Reversal<'_> {
             remarks: self.remarks,
             results: ResultChanges::between(self.course, &before, store.progress()),
         })
+    }
+
+    /// Only `restore` replaces the learner's notes.
+    fn was_restore(&self) -> bool {
+        self.operation().kind == OperationKind::Restore
     }
 
     fn command(&self) -> &'static str {
@@ -221,8 +226,8 @@ impl Reversal<'_> {
     }
 
     /// Returns the exercises whose code the learner has edited since the operation.
-    fn edited_code(&self) -> Vec<Exercise> {
-        let edited = self.replaced.iter().filter(|it| self.is_edited(it));
+    fn edited_code(&self, store: &Store) -> Vec<Exercise> {
+        let edited = self.replaced.iter().filter(|it| self.is_edited(it, store));
         edited.filter_map(|it| self.exercise_of(it)).collect()
     }
 
@@ -266,7 +271,7 @@ impl Reversal<'_> {
                 continue;
             };
 
-            let was_edited = self.is_edited(step);
+            let was_edited = self.is_edited(step, store);
             let copy = WorkingCopy::new(self.workspace, self.course, &exercise);
             let saved = match step {
                 Replaced::Files(files) => put_back_files(copy, files, self.command(), store)?,
@@ -275,12 +280,11 @@ impl Reversal<'_> {
                         Some(Replaced::Repository { kept_as, .. }) => Some(kept_as.as_str()),
                         _ => None,
                     };
-                    let was_restore = self.operation().kind == OperationKind::Restore;
                     put_back_project(
                         copy,
                         project,
                         repository,
-                        was_restore,
+                        self.was_restore(),
                         self.command(),
                         store,
                     )?
@@ -323,15 +327,19 @@ impl Reversal<'_> {
         step.version()?.find(self.course)
     }
 
-    fn is_edited(&self, step: &Replaced) -> bool {
+    /// Code that equals either end of the step isn't an edit, because the operation or its reversal may
+    /// have been interrupted.
+    fn is_edited(&self, step: &Replaced, store: &Store) -> bool {
         let Some(exercise) = self.exercise_of(step) else {
             return false;
         };
 
         let copy = WorkingCopy::new(self.workspace, self.course, &exercise);
         match step {
-            Replaced::Files(files) => has_edited_files(copy, files),
-            Replaced::Project(project) => has_edited_project(copy, project),
+            Replaced::Files(files) => has_edited_files(copy, files, store),
+            Replaced::Project(project) => {
+                has_edited_project(copy, project, self.was_restore(), store)
+            }
             Replaced::Repository { .. }
             | Replaced::Solutions { .. }
             | Replaced::RevealedSolutions { .. } => false,

@@ -9,12 +9,36 @@ use crate::projects::{
     self, Notes, ProjectCode, Replacement, ResetError, Starts, StartsDir, TicketRepository,
 };
 
-pub(super) fn has_edited_project(copy: WorkingCopy<'_>, replaced: &ReplacedProject) -> bool {
+pub(super) fn has_edited_project(
+    copy: WorkingCopy<'_>,
+    replaced: &ReplacedProject,
+    was_restore: bool,
+    store: &Store,
+) -> bool {
     if matches!(replaced.code, FormerCode::Unchanged) {
         return false;
     }
-    let current = ProjectTree::read(&projects::code_location(copy));
-    !current.is_ok_and(|tree| projects::code_hash(&tree.files) == replaced.result)
+    let Ok(current) = ProjectTree::read(&projects::code_location(copy)) else {
+        return true;
+    };
+    if current.files.is_empty() || projects::code_hash(&current.files) == replaced.result {
+        return false;
+    }
+    let Ok(former) = former_code(copy, replaced, store) else {
+        return true;
+    };
+
+    // The notes stay as they are, so compare the code along with the notes that it had then.
+    let former_hash = projects::code_hash(&former.files);
+    let mut files = current.files;
+    if !was_restore {
+        let (former_notes, _) = projects::split_notes(copy.course, copy.exercise, former.files);
+        let (_, code) = projects::split_notes(copy.course, copy.exercise, files);
+        files = ProjectTree::from([code, former_notes].concat()).files;
+    }
+
+    let hash = projects::code_hash(&files);
+    hash != replaced.result && hash != former_hash
 }
 
 /// Reverts a project to its state before a step, after saving the learner's later edits.
@@ -41,7 +65,6 @@ pub(super) fn put_back_project(
     let mut replacement = Replacement::new(code, former_starts(copy, replaced)?, why);
     replacement.always_save = replaces_work_in_git;
     if was_restore {
-        // Only `restore` replaces the learner's notes.
         replacement.notes = Notes::KeepExtra;
     }
     let project = ProjectCode::new(copy.workspace, copy.course, copy.exercise);
