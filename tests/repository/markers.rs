@@ -351,6 +351,8 @@ fn hangs_and_exits() {
         markers::EXIT_STATUS,
         &["services/subprocess/src/process.rs"],
     );
+    assert_written(markers::DURING, &["services/subprocess/src/readiness.rs"]);
+    assert_written(markers::STARTUP, &["services/socketbed/src/server.rs"]);
 }
 
 #[test]

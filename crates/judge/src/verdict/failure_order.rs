@@ -6,12 +6,12 @@ use super::markers;
 use crate::{Failure, Verdict};
 
 /// How much a failure says about the others, from most to least.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Role {
     /// The service ignores `PORT`. The tests that ran beside this one only found the address
     /// in use.
     WrongPort,
-    /// The service crashed in the learner's code. The tests that shared it only lost their connections.
+    /// The service crashed in the learner's code.
     Crash,
     /// The service hung on a known line of the learner's code, or a warning points to one.
     Located,
@@ -24,7 +24,17 @@ impl Verdict {
     /// Returns the failures to work on now, in the order in which to fix them.
     pub fn failures_in_order(&self) -> Vec<&Failure> {
         let mut failures = Vec::from_iter(self.current_failures());
-        failures.sort_by_cached_key(|failure| (self.role(failure), self.vagueness(failure)));
+        failures.sort_by_cached_key(|failure| {
+            let role = self.role(failure);
+            let is_about_rules = !matches!(role, Role::WrongPort | Role::Todo);
+            let group = if is_about_rules { Role::Ordinary } else { role };
+            (
+                group,
+                self.last_rule(failure),
+                role,
+                self.vagueness(failure),
+            )
+        });
         failures
     }
 
@@ -52,6 +62,21 @@ impl Verdict {
         }
     }
 
+    /// Ranks a stage's test by its stage and by the last rule that it needs, because later rules build on
+    /// earlier ones. A test that names no rule comes after the others.
+    fn last_rule(&self, failure: &Failure) -> Option<(usize, u32)> {
+        if !self.of_project {
+            return None;
+        }
+        let Some(rules) = &failure.rules else {
+            return Some((usize::MAX, 0));
+        };
+
+        let is_in_stage = |other: &Failure| other.rules.iter().any(|it| it.path == rules.path);
+        let stage = self.failures.iter().position(is_in_stage)?;
+        Some((stage, *rules.numbers.iter().max()?))
+    }
+
     /// Ranks a stage's test by how well it isolates the mistake: it checks few rules, and many other
     /// failures are about them too. Until some test of its part passes, the tests keep their order,
     /// which says where to begin.
@@ -77,14 +102,8 @@ mod tests {
     use super::*;
     use crate::{Frame, RuleReference, Trace, TraceKind};
 
-    fn order(of_project: bool) -> String {
-        let failure = |test: &str, message: &str| Failure {
-            test: test.into(),
-            message: message.into(),
-            ..Failure::default()
-        };
-        let mut crash = failure("crash", "the service exited with status 101");
-        crash.trace = Some(Box::new(Trace {
+    fn located_error() -> Trace {
+        Trace {
             kind: TraceKind::Error,
             summary: "Address already in use".into(),
             frame: Some(Frame {
@@ -92,7 +111,17 @@ mod tests {
                 line: 7,
                 code: "bind().unwrap()".into(),
             }),
-        }));
+        }
+    }
+
+    fn order(of_project: bool) -> String {
+        let failure = |test: &str, message: &str| Failure {
+            test: test.into(),
+            message: message.into(),
+            ..Failure::default()
+        };
+        let mut crash = failure("crash", "the service exited with status 101");
+        crash.trace = Some(Box::new(located_error()));
         let mut hang = failure("hang", "backend b must get a probe");
         hang.trace = crash.trace.clone();
         hang.trace.as_mut().unwrap().kind = TraceKind::Hang;
@@ -126,23 +155,40 @@ mod tests {
         assert_eq!(order(true), "port crash hang refused host todo");
     }
 
-    #[test]
-    fn the_test_that_isolates_the_broken_rule_leads_once_its_part_is_begun() {
-        let failure = |test: &str, numbers: Vec<u32>| Failure {
+    fn failure(test: &str, numbers: Vec<u32>) -> Failure {
+        Failure {
             test: test.into(),
             rules: Some(Box::new(RuleReference {
                 numbers,
                 path: "README.md".into(),
             })),
             ..Failure::default()
+        }
+    }
+
+    #[test]
+    fn the_lowest_rule_leads_even_if_a_later_one_has_a_crash() {
+        let mut crash = failure("restart", vec![2, 5]);
+        crash.trace = Some(Box::new(located_error()));
+        let verdict = Verdict {
+            of_project: true,
+            failures: vec![crash, failure("split", vec![3]), failure("echo", vec![2])],
+            ..Verdict::default()
         };
+
+        let tests = Vec::from_iter(verdict.failures_in_order().into_iter().map(|it| &it.test));
+        assert_eq!(tests, ["echo", "split", "restart"]);
+    }
+
+    #[test]
+    fn the_test_that_isolates_the_broken_rule_leads_once_its_part_is_begun() {
         let parts = r#"[{"title": "A", "tests": ["old"]}, {"title": "B", "tests": ["*"]}]"#;
         let mut verdict = Verdict {
             of_project: true,
             parts: serde_json::from_str(parts).unwrap(),
             passed: vec!["old".into()],
             failures: vec![
-                failure("broad", vec![3, 4]),
+                failure("broad", vec![2, 3]),
                 failure("unrelated", vec![5]),
                 failure("narrow", vec![3]),
             ],

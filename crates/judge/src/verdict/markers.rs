@@ -203,6 +203,12 @@ pub const BUSY_PROGRAM: &str = "The program is using the CPU.";
 /// Precedes the status when `subprocess` describes an exit. The end of the log then says why.
 pub const EXIT_STATUS: &str = "exited with status ";
 
+/// Precedes [`STARTUP`] when `subprocess` says that a service exited or was killed before it was ready.
+pub const DURING: &str = " during ";
+
+/// Names a service's first start, as opposed to a restart.
+pub const STARTUP: &str = "startup";
+
 /// Starts the commands at the end of `blackbox`'s report. Hints don't treat them as part of the response.
 pub const REPRODUCTION_HEADING: &str = "To reproduce";
 

@@ -1,5 +1,6 @@
 //! Works out which parts of a long exercise a verdict passes.
 
+use super::markers;
 use crate::{Failure, Verdict, VerdictKind};
 
 impl Verdict {
@@ -13,11 +14,30 @@ impl Verdict {
         (self.expected.is_empty() || self.expected.iter().any(|it| it == test)).then_some(part)
     }
 
+    /// Returns whether the service ended before any test could use it.
+    pub fn fails_to_start(&self) -> bool {
+        let ending = [markers::DURING, markers::STARTUP].concat();
+        let is_early_exit = |failure: &Failure| {
+            let first_sentence = failure.message.split(['.', '\n']).next();
+            first_sentence.is_some_and(|it| it.ends_with(&ending))
+        };
+
+        self.kind == VerdictKind::TestsFailed
+            && self.of_project
+            && self.passed.is_empty()
+            && self.failures.iter().any(is_early_exit)
+    }
+
     /// Returns the number of the first part that doesn't pass, if all tests were meant to run.
     pub fn failing_part(&self) -> Option<usize> {
         if self.parts.is_empty() || self.filter.is_some() || !self.counts() {
             return None;
         }
+        // Like a compiler error, this says nothing about the parts that have passed.
+        if self.parts_passed_before > 0 && self.fails_to_start() {
+            return None;
+        }
+
         let open = self.expected.iter().filter(|it| !self.passed.contains(it));
         open.filter_map(|test| self.part_of(test)).min()
     }
@@ -59,6 +79,32 @@ impl Verdict {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_service_that_does_not_start_breaks_no_part() {
+        let parts = r#"[{"title": "A", "tests": ["a"]}, {"title": "B", "tests": ["b"]}]"#;
+        for (message, broken_part) in [
+            ("the service exited with status 1 during startup", None),
+            ("the service exited with status 0 during startup. A", None),
+            ("the service was killed by signal 11 during startup", None),
+            ("the service exited with status 1 during a restart", Some(1)),
+        ] {
+            let verdict = Verdict {
+                kind: VerdictKind::TestsFailed,
+                of_project: true,
+                parts: serde_json::from_str(parts).unwrap(),
+                parts_passed_before: 1,
+                expected: vec!["a".into(), "b".into()],
+                failures: vec![Failure {
+                    test: "a".into(),
+                    message: message.into(),
+                    ..Failure::default()
+                }],
+                ..Verdict::default()
+            };
+            assert_eq!(verdict.broken_part(), broken_part, "{message}");
+        }
+    }
 
     #[test]
     fn a_part_that_only_did_not_finish_is_not_broken() {

@@ -77,7 +77,7 @@ impl Event {
 const JOIN: &str = "join";
 
 /// The name of a stage's provisional pass. It isn't a verdict, so no release counts it as an attempt.
-const OWN_TESTS_PASSED: &str = "own_tests_passed";
+pub(crate) const OWN_TESTS_PASSED: &str = "own_tests_passed";
 
 /// One line of the history. Absent string fields are empty.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -154,7 +154,8 @@ impl<'a> Entry<'a> {
         }
     }
 
-    pub(crate) fn own_tests_passed(at: Timestamp, stage: &'a str) -> Self {
+    /// Creates an entry for a stage that has passed its own tests, but not its check.
+    pub fn own_tests_passed(at: Timestamp, stage: &'a str) -> Self {
         Self {
             event: OWN_TESTS_PASSED.into(),
             ..Self::new(at, stage)

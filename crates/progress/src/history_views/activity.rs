@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::history::operation::OperationKind;
 use crate::history::record::Details;
-use crate::history::{Entry, Event, Line};
+use crate::history::{Entry, Event, Line, OWN_TESTS_PASSED};
 use crate::model::Names;
 use crate::model::change::Key;
 use crate::model::passed_parts::PartNumber;
@@ -62,6 +62,8 @@ pub struct Effort {
     pub last: Option<Timestamp>,
     /// Whether the learner has tested code of their own that they haven't reset since.
     pub has_own_code: bool,
+    /// Whether it is a stage whose own tests have passed, and whose code hasn't been replaced since.
+    pub has_passed_own_tests: bool,
     /// Whether the learner has reset it since they last started the course over.
     pub was_reset: bool,
 }
@@ -326,6 +328,12 @@ impl Effort {
             self.has_own_code = false;
         } else if is_verdict || restores_own_code {
             self.has_own_code = true;
+        }
+
+        if entry.is(Event::Reset) || entry.is(Event::Restore) {
+            self.has_passed_own_tests = false;
+        } else if entry.event == OWN_TESTS_PASSED {
+            self.has_passed_own_tests = true;
         }
 
         let starts_round =

@@ -21,6 +21,8 @@ pub struct Unfinished {
     pub is_on_roadmap: bool,
     /// Whether it is a stage that only needs its check.
     pub is_waiting: bool,
+    /// Whether it is a stage whose own tests have passed, but whose check has failed.
+    pub has_failed_check: bool,
     /// Whether the learner has reset it, and hasn't started it again.
     pub was_reset: bool,
     pub last_attempt: Option<Timestamp>,
@@ -31,6 +33,9 @@ impl Unfinished {
     pub fn state(&self) -> String {
         if self.is_waiting {
             return "waiting".into();
+        }
+        if self.has_failed_check {
+            return "failed check".into();
         }
 
         match self.parts_passed {
@@ -86,6 +91,8 @@ pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> 
                 parts: exercise.parts.len(),
                 is_on_roadmap: roadmap.iter().any(|it| it.name == *name),
                 is_waiting: progress.is_waiting(name),
+                has_failed_check: !progress.is_waiting(name)
+                    && effort.is_some_and(|effort| effort.has_passed_own_tests),
                 was_reset: !is_started,
                 last_attempt: effort.and_then(|effort| effort.last),
             });

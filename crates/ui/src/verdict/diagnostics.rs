@@ -22,7 +22,7 @@ enum Part {
     Quote,
     /// rustc's numbered source lines, with their labels.
     Snippet,
-    /// rustc's first `help:`, with the code that it suggests.
+    /// rustc's most useful `help:`, with the code that it suggests.
     Suggestion,
     /// A `= note:` or a `= help:` below the snippet.
     Footnote,
@@ -38,6 +38,7 @@ pub(super) fn rows(diagnostic: &Diagnostic, format: Format<'_>) -> Vec<Row> {
         part: Part::Title,
         rows_in_part: 0,
         has_suggestion: false,
+        has_import: unstyled(&diagnostic.rendered).lines().any(suggests_import),
         format,
     };
 
@@ -136,6 +137,8 @@ struct Reader<'a> {
     part: Part,
     rows_in_part: usize,
     has_suggestion: bool,
+    /// Whether rustc suggests an import. That is the fix, even if a similar name is suggested first.
+    has_import: bool,
     format: Format<'a>,
 }
 
@@ -178,7 +181,8 @@ impl Reader<'_> {
             || text.starts_with("help: the trait `")
             || text.contains("trait bound could be satisfied");
 
-        if text.starts_with("help: ") && !self.has_suggestion && !is_aside {
+        let is_best_help = text.starts_with("help: ") && suggests_import(text) == self.has_import;
+        if is_best_help && !self.has_suggestion && !is_aside {
             Some(Part::Suggestion)
         } else if is_aside
             || ["help: ", "note: ", "used at "]
@@ -237,7 +241,7 @@ impl Reader<'_> {
             Tier::Location.into()
         } else if annotations.contains('^') && self.is_in_own_file {
             Tier::Location.at(1)
-        } else if annotations.contains("help: ") {
+        } else if annotations.contains("help: ") && !self.has_import {
             SUGGESTION
         } else if annotations.contains(char::is_alphabetic) {
             Tier::Input.at(distance.unwrap_or(0))
@@ -283,6 +287,10 @@ fn tier_of_marks(text: &str) -> Tier {
     } else {
         Tier::Detail
     }
+}
+
+fn suggests_import(text: &str) -> bool {
+    text.starts_with("help: ") && text.contains(" import")
 }
 
 fn unstyled(line: &str) -> String {

@@ -4,11 +4,13 @@ use std::time::Duration;
 
 use backlings_base::text::{self, count};
 use backlings_course::Runner;
-use backlings_judge::{Level, TimeLimit, Verdict, VerdictKind};
+use backlings_judge::{Diagnostic, Level, TimeLimit, Verdict, VerdictKind};
 
 use super::parts;
 use crate::style::{Mark, Style, Tone};
 use crate::{invocation, sanitize};
+
+const PYTHON_SYNTAX_ERRORS: [&str; 3] = ["SyntaxError", "IndentationError", "TabError"];
 
 /// Renders the news that the own tests of a stage or a ticket have passed, while the regression
 /// tests are still running.
@@ -57,13 +59,12 @@ fn outcome(verdict: &Verdict) -> String {
 
     match &verdict.kind {
         VerdictKind::Passed => format!("Passed: {tests} in {}", text::seconds(verdict.run)),
+        _ if is_python_load_error(verdict) => "Python can't load your code".into(),
+        VerdictKind::TestsFailed if verdict.fails_to_start() => "Your service doesn't start".into(),
         VerdictKind::TestsFailed => format!("{} of {tests} failed", verdict.failures.len()),
-        VerdictKind::CompileFailed => match (verdict.runner, errors(verdict)) {
-            (Runner::Python, _) => "Python can't load your code".into(),
-            (Runner::Rust | Runner::Go, 0) => "Compilation failed".into(),
-            (Runner::Rust | Runner::Go, errors) => {
-                format!("Compilation failed: {}", count(errors, "error"))
-            }
+        VerdictKind::CompileFailed => match errors(verdict) {
+            0 => "Compilation failed".into(),
+            errors => format!("Compilation failed: {}", count(errors, "error")),
         },
         VerdictKind::TimedOut { after, time, test } => {
             let measured = match time {
@@ -92,6 +93,22 @@ fn outcome(verdict: &Verdict) -> String {
             format!("Environment error (not your fault): {}", plain(what))
         }
     }
+}
+
+/// In a project, Python finds a syntax error in the build command, or else when the service starts.
+fn is_python_load_error(verdict: &Verdict) -> bool {
+    let is_syntax_error = |text: &str| PYTHON_SYNTAX_ERRORS.iter().any(|it| text.contains(it));
+    let is_in_build =
+        |it: &Diagnostic| it.rendered.contains(".py") && is_syntax_error(&it.rendered);
+    if verdict.kind == VerdictKind::CompileFailed {
+        return verdict.runner == Runner::Python || verdict.diagnostics.iter().any(is_in_build);
+    }
+
+    let trace = verdict.first_failure().and_then(|it| it.trace.as_ref());
+    let frame = trace.and_then(|it| it.frame.as_ref());
+    verdict.fails_to_start()
+        && frame.is_some_and(|it| it.path.ends_with(".py"))
+        && trace.is_some_and(|it| is_syntax_error(&it.summary))
 }
 
 fn advice(verdict: &Verdict) -> Option<String> {

@@ -24,7 +24,7 @@ pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) 
         .filter(|failure| is_in_part(&failure.test))
         .count();
 
-    let (mark, outcome) = if verdict.kind != VerdictKind::TestsFailed {
+    let (mark, outcome) = if verdict.kind != VerdictKind::TestsFailed || verdict.fails_to_start() {
         usual
     } else if failed == 0 {
         (Mark::Failed, "not fully tested".into())

@@ -255,15 +255,25 @@ fn record_provisional_pass(
         }
     };
 
-    // These parts stay passed if the check fails. The last one is recorded with the stage.
     let hash = verdict.hash.to_string();
-    let parts_to_record = copy.exercise.parts.len().saturating_sub(1);
-    if parts_to_record > store.progress().passed_parts_of(copy.exercise) {
-        store.pass_part_provisionally(copy.exercise, parts_to_record, &hash, code)?;
-    }
-
+    record_own_parts(copy.exercise, &hash, code, store)?;
     store.pass_own_tests(name, &hash, Timestamp::now(), advance)?;
     Ok(keep_revision(copy, verdict, code.contents, store))
+}
+
+/// Records the parts of a stage whose own tests have passed. They stay passed if its check fails, and the
+/// last one is recorded with the stage.
+fn record_own_parts(
+    stage: &Exercise,
+    hash: &str,
+    code: &Code<'_>,
+    store: &mut Store,
+) -> Result<(), StateError> {
+    let parts = stage.parts.len().saturating_sub(1);
+    if parts > store.progress().passed_parts_of(stage) {
+        store.pass_part_provisionally(stage, parts, hash, code)?;
+    }
+    Ok(())
 }
 
 /// Completes an earlier stage whose tests have passed as regression tests. One that was waiting is the
@@ -331,6 +341,13 @@ fn record_failure(
         store.pass_part(copy.exercise, number, &entry, code)?;
     } else {
         store.record(&entry)?;
+    }
+
+    // A command runs a stage's own tests and its check at once.
+    let stage = copy.exercise;
+    if verdict.passed_own_tests && stage.is_stage() && !store.progress().is_done(&stage.name) {
+        record_own_parts(stage, &hash, code, store)?;
+        store.record(&Entry::own_tests_passed(Timestamp::now(), &stage.name))?;
     }
 
     Ok(keep_revision(copy, verdict, code.contents, store))

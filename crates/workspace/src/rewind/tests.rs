@@ -310,9 +310,8 @@ fn restore_never_offers_starting_code_as_the_learners() {
         assert!(!saved_by_undo.is_empty());
         assert!(saved_by_undo.iter().all(|it| it.owner == Owner::Starter));
 
-        let default = find_earlier_code(copy, None, &learner.store).ok();
-        assert_eq!(default.is_some(), stage == SECOND);
-        assert!(default.is_none_or(|code| code.snapshot.why != "undo"));
+        let error = find_earlier_code(copy, None, &learner.store).unwrap_err();
+        assert!(error.to_string().contains("nothing to restore"), "{error}");
     }
 }
 

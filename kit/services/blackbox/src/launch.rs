@@ -10,7 +10,7 @@ use crate::pool::{self, Lease, Started};
 use crate::printer::Printer;
 use crate::readiness::{self, NotReady, wait_until_ready};
 use crate::slot::Slot;
-use crate::{Database, Service, TempDir, lock, report};
+use crate::{Database, Service, TempDir, config_error, lock, report};
 
 /// Changes to the environment that the service starts with.
 #[derive(Clone, Debug, Default)]
@@ -131,8 +131,8 @@ impl Launch {
     }
 
     /// Checks that the service refuses to start: it must exit with a nonzero status and print
-    /// `variable`, in uppercase or lowercase. `about` describes the configuration,
-    /// for example "with PORT=http".
+    /// `variable`, in uppercase or lowercase and outside a stack trace. `about` describes the
+    /// configuration, for example "with PORT=http".
     #[track_caller]
     pub fn expect_config_error(self, variable: &str, about: &str) {
         if self.database.is_none() {
@@ -140,15 +140,13 @@ impl Launch {
             expect_default_to_start();
         }
         let log = self.new_log();
-        let is_named = || log.lines().iter().any(|line| mentions(line, variable));
         let started = self.run(&log);
         let message = match started.and_then(|started| wait_until_ready(&started.process)) {
-            Err(NotReady::Exited(status)) if status.success() => {
-                "expected a nonzero exit status, got 0".into()
-            }
-            Err(NotReady::Exited(_)) if is_named() => return,
-            Err(NotReady::Exited(_)) => {
-                format!("the service exited, but its error message doesn't mention {variable}")
+            Err(NotReady::Exited(status)) => {
+                match config_error::check(variable, status, &log.lines()) {
+                    Ok(()) => return,
+                    Err(message) => message,
+                }
             }
             Err(NotReady::CannotRun(message)) => message,
             _ => "expected the service to exit with an error, but it kept running".into(),
@@ -257,22 +255,5 @@ fn expect_default_to_start() {
     let keep = |started| pool::put(Config::default(), started);
     if let Err(failure) = OUTCOME.get_or_init(|| Launch::new().run_in_turn().map(keep)) {
         failure.raise();
-    }
-}
-
-/// Returns whether `line` names `variable`. Libraries such as pydantic-settings use lowercase.
-fn mentions(line: &str, variable: &str) -> bool {
-    let mut words = line.split(|c: char| !c.is_alphanumeric() && c != '_');
-    line.contains(variable) || words.any(|word| word.eq_ignore_ascii_case(variable))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_lowercase_name_counts_only_as_a_whole_word() {
-        assert!(mentions("port: not an integer", "PORT"));
-        assert!(!mentions("import parse_port", "PORT"));
     }
 }

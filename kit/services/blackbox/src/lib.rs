@@ -55,6 +55,7 @@
 
 mod compared;
 mod config;
+mod config_error;
 mod cpu_bound;
 mod curl;
 mod database;

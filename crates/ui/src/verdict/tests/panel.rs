@@ -294,3 +294,33 @@ fn a_simulators_rewrite_outranks_the_result_that_it_could_not_judge() {
     assert!(shown.contains("Remove it, and"), "{shown}");
     assert!(shown.contains("a script in `ci/`."), "{shown}");
 }
+
+#[test]
+fn an_import_outlasts_the_other_suggestions() {
+    let rendered = "error[E0433]: cannot find type `BufReader` in this scope
+ --> src/main.rs:6:18
+6 |     let reader = BufReader::new(stream);
+help: a trait with a similar name exists
+6 -     let reader = BufReader::new(stream);
+6 +     let reader = BufRead::new(stream);
+help: consider importing this struct
+1 + use std::io::BufReader;";
+
+    let text = plain(
+        &compiler_error("src/main.rs:6:18", rendered),
+        viewport(89, 7),
+    );
+    assert!(text.contains("1 + use std::io::BufReader;"), "{text}");
+}
+
+#[test]
+fn a_service_that_does_not_start_says_so_instead_of_counting_tests() {
+    let mut verdict = crash();
+    verdict.of_project = true;
+    verdict.passed.clear();
+    verdict.failures[0].message = "the service exited with status 1 during startup".into();
+    assert!(panel(&verdict).contains("Your service doesn't start"));
+
+    verdict.failures[0].trace.as_mut().unwrap().summary = "SyntaxError: invalid syntax".into();
+    assert!(panel(&verdict).contains("Python can't load your code"));
+}

@@ -103,3 +103,25 @@ fn replacing_a_stages_code_ends_its_wait_until_that_is_undone() {
         assert!(!learner.progress().is_waiting("two"));
     }
 }
+
+#[test]
+fn a_stage_that_breaks_an_earlier_one_has_failed_its_check_and_not_a_part() {
+    for is_watching in [true, false] {
+        let mut learner = Learner::new();
+        learner.pass("one");
+        learner.write_parts("two", PARTS);
+        learner.break_part("one", 1);
+
+        if is_watching {
+            learner.save("two");
+            learner.check();
+        } else {
+            learner.run("two");
+        }
+        assert_eq!(learner.passed_parts("two"), PARTS - 1);
+        assert_eq!(learner.unfinished(), ["two failed check"]);
+
+        learner.reset("two");
+        assert_ne!(learner.unfinished(), ["two failed check"]);
+    }
+}
