@@ -275,17 +275,21 @@ class Problem(_Answer):
             result = self.call(getattr(solution(), self.method), *copies)
             return list(result) if isinstance(result, Iterator) else result
 
-        def run() -> Any:
+        def run() -> tuple[Any, Any]:
+            """Returns the result to compare, and the one to show."""
             result = limited(call, seconds, self.recursion_limit)
-            return plain_copy(self.view(copies[0] if self.in_place else result))
+            result = copies[0] if self.in_place else result
+            viewed = self.view(result)
+            plain = plain_copy(viewed)
+            return plain, result if viewed is result else plain
 
         def describe(note: str = "") -> str:
             return expecting((scenario or show_call(self.method, args)) + note, expected)
 
-        actual = attempt(run, lambda _: describe())
+        actual, returned = attempt(run, lambda _: describe())
         if expected != actual:
             note = "\nthe first argument after the call:" if self.in_place else ""
-            raise AssertionError(describe(note) + show_actual(actual, expected))
+            raise AssertionError(describe(note) + show_actual(returned, expected))
         return actual
 
 
@@ -337,8 +341,7 @@ class Design(_Answer):
                 done += 1
                 actual = getattr(instance, step[0])(*step[1:])
                 if expected is not None:
-                    actual = actual if type(actual) in SCALARS else plain_copy(actual)
-                    if expected != actual:
+                    if expected != (actual if type(actual) in SCALARS else plain_copy(actual)):
                         raise Rejected(show_actual(actual, expected))
 
         def describe(timed_out: bool) -> str:

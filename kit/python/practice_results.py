@@ -117,8 +117,10 @@ def expecting(call: str, expected: Any) -> str:
     return f"{call}\nexpected: {show(expected)}\nactual:   "
 
 
-def show_actual(actual: Any, expected: Any) -> str:
-    text = show(actual)
+def show_actual(returned: Any, expected: Any) -> str:
+    """Shows a result as the type that the code returned, although it is compared as a list."""
+    text = show(returned)
+    actual = plain_copy(returned)
     is_shortened = "..." in text or "..." in show(expected)
     if isinstance(actual, (list, str)) and type(actual) is type(expected) and is_shortened:
         for i, (got, wanted) in enumerate(zip(actual, expected)):

@@ -197,6 +197,10 @@ fn when(upcoming: &Upcoming, week: &Week, agenda: &Agenda) -> String {
 
 fn title(Upcoming { title, kind, .. }: &Upcoming, agenda: &Agenda) -> String {
     match kind {
+        // Its last part is pending, although that part's own tests pass.
+        UpcomingKind::Step(step) if agenda.has_failed_check(&step.exercise) => {
+            format!("Fix {}, which failed its check", step.exercise)
+        }
         // The list of unfinished work only has the name.
         UpcomingKind::Step(step) if step.part.is_none() && agenda.is_started(&step.exercise) => {
             format!("Finish {}: {title}", step.exercise)

@@ -79,6 +79,11 @@ impl Agenda {
         self.unfinished.iter().any(|it| it.name == name)
     }
 
+    pub fn has_failed_check(&self, name: &str) -> bool {
+        let mut unfinished = self.unfinished.iter();
+        unfinished.any(|it| it.name == name && it.has_failed_check)
+    }
+
     /// Returns today's first review, or else one that was left unfinished.
     pub fn review(&self) -> Option<&Review> {
         self.reviews_today.first().or(self.reviews_begun.first())

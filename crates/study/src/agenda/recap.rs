@@ -219,6 +219,21 @@ mod tests {
     }
 
     #[test]
+    fn no_week_ends_in_the_middle_of_a_stage() {
+        for roadmap in ["junior", "mid", "senior"] {
+            let mut progress = junior();
+            progress.set_roadmap(roadmap);
+            let units = outline(course(), &progress);
+
+            for assignment in units.iter().flat_map(Unit::assignments) {
+                if let Some(stage) = assignment.first.exercise().filter(|it| it.is_stage()) {
+                    assert_eq!(assignment.parts, None, "{roadmap}: {}", stage.name);
+                }
+            }
+        }
+    }
+
+    #[test]
     fn a_week_ends_with_its_last_step_and_again_with_what_was_left() {
         let mut progress = junior();
         let mut steps = steps_of_week(&progress, 1);

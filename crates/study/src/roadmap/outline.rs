@@ -158,14 +158,13 @@ impl<'c> Unit<'c> {
         let length = weeks.end() - weeks.start() + 1;
 
         let mut before = 0;
-        // A chapter stays with the step that follows it.
-        for group in self.entries.chunk_by_mut(|one, next| {
-            matches!(
-                (&one.content, &next.content),
-                (Content::Chapter(_), Content::Step(..))
-            )
-        }) {
-            let week = weeks.start() + (before * length / total.max(1)).min(length - 1);
+        for group in self.entries.chunk_by_mut(share_week) {
+            // A stage can be long, so it goes to the week that has most of it.
+            let is_stage = |it: &&Entry<'_>| it.exercise().is_some_and(Exercise::is_stage);
+            let stage_minutes: u32 = group.iter().filter(is_stage).map(|it| it.minutes).sum();
+            let position = before + stage_minutes / 2;
+
+            let week = weeks.start() + (position * length / total.max(1)).min(length - 1);
             for entry in group {
                 entry.week = Some(week);
                 before += entry.minutes;
@@ -193,6 +192,15 @@ impl<'c> Unit<'c> {
                 }
             }
         }
+    }
+}
+
+/// A chapter stays with the step that follows it. A stage stays whole, so that no week ends before its check.
+fn share_week(one: &Entry<'_>, next: &Entry<'_>) -> bool {
+    match (one.exercise(), next.exercise()) {
+        (None, Some(_)) => true,
+        (Some(first), Some(second)) => first.is_stage() && first.name == second.name,
+        (_, None) => false,
     }
 }
 

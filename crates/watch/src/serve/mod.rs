@@ -532,13 +532,6 @@ impl Session {
                 format!("was stopped because it used {} MiB of memory", bytes >> 20)
             }
             Ok(Termination::Exited(ExitKind::Code(code))) if is_project => {
-                if invalid_port().is_some() {
-                    let message = format!(
-                        "The server exited with status {code}, which is right for an invalid PORT. \
-                         Press Ctrl-C to stop."
-                    );
-                    return self.status(Mark::Passed, &message);
-                }
                 format!("exited with status {code}")
             }
             // This is the status of the test that runs the system, not that of the service.
