@@ -69,7 +69,7 @@ const PROGRESS: Layers = &[
     &["spaced_repetition", "store"],
     &["history_views", "progress_file"],
     &["auxiliary_files", "history", "snapshots"],
-    &["file_io"],
+    &["file_io", "format_1"],
     &["error", "model"],
 ];
 

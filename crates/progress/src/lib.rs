@@ -13,6 +13,7 @@
 //! | `history` | The append-only log, its records and its branches. |
 //! | `snapshots` | Saved copies of the learner's code. |
 //! | `auxiliary_files` | [`StateFile`], for small state outside the history, such as a mock interview's record. |
+//! | `format_1` | The reader of the values that releases up to 0.18 stored. |
 //! | `model` | [`Progress`] in memory, and how to compare and merge two of them. |
 //! | `file_io` | Paths, locking, atomic writes and conflict copies. |
 //! | `error` | Errors and notices. |
@@ -20,6 +21,7 @@
 mod auxiliary_files;
 mod error;
 mod file_io;
+mod format_1;
 mod history;
 mod history_views;
 mod model;
@@ -45,7 +47,7 @@ pub use history_views::activity::{Activity, Round};
 pub use history_views::undo_log::{Direction, LaterWork, UndoLog, Undoable};
 pub use model::interview_plan::{Adjustment, InterviewPlan, Task, TaskKind};
 pub use model::languages::Languages;
-pub use model::passed_parts::{PartCounts, PartNumber, current_count, original_count, part_counts};
+pub use model::passed_parts::{PartCounts, PartNumber, current_count, part_counts};
 pub use model::{FirstProject, KeptPlaces, Names, Progress, Schedule};
 pub use snapshots::revisions::{Revision, Tested};
 pub use snapshots::{Damage, Snapshot, SnapshotContents};

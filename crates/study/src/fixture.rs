@@ -46,7 +46,7 @@ pub fn learner(languages: &[Language]) -> Progress {
 
 /// Returns the progress of a learner who chose Go alone before it had the coding problems.
 pub fn go_learner_without_problems() -> Progress {
-    let keys = "order = ['go']\nrust_exercises = false\ngo_exercises = true";
+    let keys = "order = ['go']\nheld_back = { language = 'go', since_revision = 2 }";
     let mut progress = Progress::default();
     progress.languages = toml::from_str(keys).unwrap();
     progress
@@ -54,8 +54,7 @@ pub fn go_learner_without_problems() -> Progress {
 
 /// Returns the progress of a learner who chose Go and Python before Go had coding exercises.
 pub fn earlier_go_learner() -> Progress {
-    let keys =
-        "order = ['go', 'python']\nproblems = 'python'\nproject = 'go'\nrust_exercises = false";
+    let keys = "order = ['go', 'python']\nproject = 'go'\nheld_back = { language = 'go', since_revision = 0 }";
     let mut progress = Progress::default();
     progress.languages = toml::from_str(keys).unwrap();
     progress

@@ -96,9 +96,8 @@ fn a_workspace_from_the_first_release_opens_without_data_loss() {
     assert_eq!(restored.status.code(), Some(0), "{}", stderr(&restored));
     let text = fs::read_to_string(project.file("first")).unwrap();
     assert_eq!(text, "// what passed\n");
-    // The format has not changed, so the first release can still read what this one writes.
     let now = fs::read_to_string(state.join("progress.toml")).unwrap();
-    assert!(now.contains("format_version = 1\n"), "{now}");
+    assert!(now.contains("format_version = 2\n"), "{now}");
     assert!(now.contains("start = \"2026-01-05\"\nhours = 8\n"), "{now}");
     assert!(now.contains("[done.first]\nat = \"2026-01-07T20:23:51.151289715Z\""));
 }

@@ -3,6 +3,9 @@
 
 use std::fs;
 
+use backlings_course::Language;
+use backlings_progress::{FirstProject, Store};
+
 use crate::support::{TestProject, stderr, write};
 
 const PROGRESS: &str = r#"# Your progress in this workspace. Maintained by backlings.
@@ -79,13 +82,17 @@ fn a_workspace_from_0_13_keeps_its_work_its_place_and_its_languages() {
     let (_, shown) = project.json(&["show", "island_count"]);
     assert_eq!(shown["exercise"]["language"], "python");
 
-    // The file has been migrated, and still has everything that 0.13.0 reads.
-    let now = fs::read_to_string(state.join("progress.toml")).unwrap();
-    let [old, now] = [PROGRESS, &now].map(|it| it.parse::<toml::Table>().unwrap());
-    assert_ne!(now["roadmap_revision"], old["roadmap_revision"]);
-    for (key, value) in &old {
-        if !["roadmap_revision", "history_bytes"].contains(&key.as_str()) {
-            assert_eq!(now[key], *value, "{key}");
-        }
-    }
+    let (store, _) = Store::open(&state).unwrap();
+    let progress = store.progress();
+    assert!(progress.roadmap_revision > Some(1));
+    assert_eq!(progress.roadmap, "mid");
+    assert_eq!(progress.current.as_deref(), Some("conduit_health"));
+    assert_eq!(progress.first_project, Some(FirstProject::Main));
+    assert_eq!(
+        progress.languages.accepted(),
+        [Language::Go, Language::Python]
+    );
+    assert_eq!(progress.languages.project(), Some(Language::Go));
+    assert!(progress.is_done("two_sum") && progress.is_skipped("lru_cache_o1"));
+    assert_eq!(progress.hints_shown("two_sum"), 1);
 }

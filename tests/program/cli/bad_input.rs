@@ -239,7 +239,7 @@ fn corrupted_progress_is_recovered_and_a_newer_format_is_left_unchanged() {
     let path = project.workspace().join(".backlings/progress.toml");
     let newer = fs::read_to_string(&path)
         .unwrap()
-        .replace("format_version = 1", "format_version = 99");
+        .replace("format_version = 2", "format_version = 99");
     fs::write(&path, &newer).unwrap();
     project.solve("first");
     let output = project.run(&["run", "first"]);

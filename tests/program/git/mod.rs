@@ -1,5 +1,6 @@
 //! Tests how backlings gets along with the learner's Git repository.
 
+mod format_1;
 mod ignored_copies;
 mod stage_starts;
 mod tracked_files;

@@ -170,7 +170,8 @@ fn the_switch_installs_an_exercise_that_a_minimal_workspace_never_had() {
     assert!(output.status.success(), "{}", stderr(&output));
     let path = project.workspace().join(".backlings/progress.toml");
     let progress = fs::read_to_string(&path).unwrap();
-    write(&path, &progress.replace("go_problems = true\n", ""));
+    let keys_of_0_13 = "[languages]\nrust_exercises = false\ngo_exercises = true\n";
+    write(&path, &progress.replace("[languages]\n", keys_of_0_13));
     for root in [".", ".backlings/laid"] {
         let root = project.workspace().join(root);
         fs::remove_dir_all(root.join("exercises/01_basics/count")).unwrap();

@@ -71,10 +71,8 @@ fn has_rust(project: &TestProject) -> bool {
 fn forget_the_decision(project: &TestProject) {
     let path = project.workspace().join(".backlings/progress.toml");
     let progress = fs::read_to_string(&path).unwrap();
-    let lines = progress
-        .lines()
-        .filter(|line| !line.starts_with("rust_exercises"));
-    write(&path, &Vec::from_iter(lines).join("\n"));
+    let keys = "[languages]\nproblems = 'python'\n";
+    write(&path, &progress.replace("[languages]\n", keys));
 }
 
 #[test]

@@ -249,7 +249,7 @@ impl<'c> Learner<'c> {
 
         let instant = Duration::ZERO;
         let mut entry = Entry::judged(self.now, &exercise.name, verdict, instant, instant, "ab");
-        entry.parts = parts.map(|passed| backlings_progress::original_count(exercise, passed));
+        entry.set_passed_parts(exercise, parts);
         self.store.record(&entry).unwrap();
 
         if let Some(passed) = parts {

@@ -25,8 +25,11 @@ fn downgrade(project: &TestProject) {
 
     let mut progress = String::new();
     for line in read("progress.toml").lines() {
-        if let Some((key, _)) = line.split_once("history_bytes = ") {
-            progress += &format!("{key}history_bytes = {}\n", history.len());
+        if line.starts_with("format_version") {
+            progress += "format_version = 1\n";
+        } else if line.starts_with("history_bytes") {
+            let bytes = history.len();
+            progress += &format!("parts_history_bytes = {bytes}\nhistory_bytes = {bytes}\n");
         } else if !line.starts_with("history_head") && !line.starts_with("# checksums") {
             progress += &format!("{line}\n");
         }

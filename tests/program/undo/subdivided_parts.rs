@@ -46,7 +46,7 @@ fn code_after_resetting_part(project: &TestProject) -> String {
 }
 
 #[test]
-fn each_division_sees_its_own_count_and_checkpoint() {
+fn the_count_and_the_checkpoint_carry_over_to_a_subdivision() {
     let project = TestProject::new(&original());
     pass_tests(&project, 2);
 
@@ -61,12 +61,7 @@ fn each_division_sees_its_own_count_and_checkpoint() {
     assert_has(&list, "part 2 passed");
     assert!(!list.contains("part 1 passed"), "{list}");
 
-    project.write_course(&original());
-    assert_eq!(passed(&project), 1);
     pass_tests(&project, 4);
-
-    project.write_course(&subdivided());
-    assert_eq!(passed(&project), 4);
     fs::remove_file(project.workspace().join(".backlings/progress.toml")).unwrap();
     assert_eq!(passed(&project), 4);
 }

@@ -3,6 +3,7 @@
 use super::record::Record;
 use super::{Entry, Event};
 use crate::model::Progress;
+use crate::model::passed_parts::{exercise_of, raise};
 
 impl Progress {
     /// Applies a record of the history, whether it is new or replayed.
@@ -34,15 +35,15 @@ impl Progress {
             self.stop_waiting(name);
         }
         self.set_all(&record.details.changes);
-        self.drop_orphaned_part_counts();
     }
 
     /// Applies a history entry to the passed parts.
     pub(crate) fn follow_parts(&mut self, entry: &Entry<'_>) {
         if entry.affects_progress() || entry.is(Event::Reset) {
-            self.parts.remove(&*entry.exercise);
-        } else if let Some(passed) = entry.parts {
-            self.pass_parts(&entry.exercise, passed);
+            self.parts
+                .retain(|key, _| exercise_of(key) != entry.exercise);
+        } else if let Some(passed @ 1..) = entry.parts {
+            raise(&mut self.parts, [(entry.exercise.to_string(), passed)]);
         }
     }
 }

@@ -17,12 +17,13 @@ use std::io::{self, Read};
 use std::path::Path;
 use std::time::Duration;
 
-use backlings_course::VerdictName;
+use backlings_course::{Exercise, VerdictName};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::file_io::atomic_write;
 use crate::file_io::disk::Disk;
+use crate::format_1;
 use crate::model::Names;
 use crate::model::done::Done;
 use id::{ID_LENGTH, id_of};
@@ -54,6 +55,10 @@ pub enum Event {
     Review,
     /// Watch mode started on the exercise.
     Open,
+    /// The learner's own work in a project now begins at this stage.
+    Join,
+    /// A stage passed its own tests and began to wait. This isn't a verdict, so it isn't an attempt.
+    OwnTestsPassed,
 }
 
 impl Event {
@@ -69,15 +74,11 @@ impl Event {
             Self::Reopen => "reopen",
             Self::Review => "review",
             Self::Open => "open",
+            Self::Join => "join",
+            Self::OwnTestsPassed => "own_tests_passed",
         }
     }
 }
-
-/// The name of a join. [`Event`] is public and exhaustive, so a new variant would break its users.
-const JOIN: &str = "join";
-
-/// The name of a stage's provisional pass. It isn't a verdict, so no release counts it as an attempt.
-pub(crate) const OWN_TESTS_PASSED: &str = "own_tests_passed";
 
 /// One line of the history. Absent string fields are empty.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -108,6 +109,10 @@ pub struct Entry<'a> {
     /// division that did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parts: Option<usize>,
+    /// Takes the place of `parts` if the exercise has been subdivided. It doesn't say which division it
+    /// counts, so it only serves to score a mock interview.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub subdivided_parts: Option<usize>,
     /// For [`Event::Hint`], the number of hints shown so far. For [`Event::Solution`] and
     /// [`Event::Take`], the number of parts shown, unless it was the whole solution.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -146,22 +151,6 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// Creates an entry that says the learner's own work in a project now begins at `stage`.
-    pub fn joined(at: Timestamp, stage: &'a str) -> Self {
-        Self {
-            event: JOIN.into(),
-            ..Self::new(at, stage)
-        }
-    }
-
-    /// Creates an entry for a stage that has passed its own tests, but not its check.
-    pub fn own_tests_passed(at: Timestamp, stage: &'a str) -> Self {
-        Self {
-            event: OWN_TESTS_PASSED.into(),
-            ..Self::new(at, stage)
-        }
-    }
-
     /// Creates an entry for a restored snapshot and the pass that was restored with it.
     pub fn restored(at: Timestamp, exercise: &'a str, done: Option<&'a Done>) -> Self {
         Self {
@@ -170,6 +159,15 @@ impl<'a> Entry<'a> {
                 .map_or(String::new(), |done| done.at.to_string())
                 .into(),
             ..Self::event(at, exercise, Event::Restore)
+        }
+    }
+
+    /// Notes how many leading parts of the exercise have passed.
+    pub fn set_passed_parts(&mut self, exercise: &Exercise, passed: Option<usize>) {
+        if exercise.former_parts.is_empty() {
+            self.parts = passed;
+        } else {
+            self.subdivided_parts = passed;
         }
     }
 
@@ -194,6 +192,7 @@ impl<'a> Entry<'a> {
             run_ms: self.run_ms,
             hash: own(&self.hash),
             parts: self.parts,
+            subdivided_parts: self.subdivided_parts,
             shown: self.shown,
             passed_at: own(&self.passed_at),
         }
@@ -225,16 +224,6 @@ impl<'a> Entry<'a> {
     /// Returns whether the learner saw or took the solution to just one part.
     pub fn is_part_solution(&self) -> bool {
         self.shown.is_some() && (self.is(Event::Solution) || self.is(Event::Take))
-    }
-
-    /// Returns whether this entry comes from [`Self::joined`].
-    pub fn is_join(&self) -> bool {
-        self.event == JOIN
-    }
-
-    /// Returns whether a stage began to wait, because it passed its own tests.
-    pub fn is_provisional_pass(&self) -> bool {
-        self.event == OWN_TESTS_PASSED
     }
 
     /// Returns the pass, if this is a passing verdict.
@@ -298,7 +287,11 @@ impl Line<'_> {
         if !has_details(self.text) {
             return None;
         }
-        let details: Details = serde_json::from_str(self.text).ok()?;
+        let mut details: Details = serde_json::from_str(self.text).ok()?;
+        details
+            .changes
+            .iter_mut()
+            .for_each(format_1::convert_change);
         details.after.is_some().then_some(details)
     }
 

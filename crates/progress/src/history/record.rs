@@ -1,4 +1,4 @@
-//! What a line of the history holds besides its [`Entry`]. Releases up to 0.14 ignore these keys.
+//! What a line of the history holds besides its [`Entry`]. The lines of releases up to 0.14 have none of it.
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -49,8 +49,7 @@ pub(crate) struct Details {
     /// The operation that the record is a step of.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) operation: Option<Operation>,
-    /// The operation whose undoing the record is a step of. Release 0.15 would take a record with
-    /// `operation` for something to undo.
+    /// The operation whose undoing the record is a step of.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) undoing: Option<Operation>,
     /// The code that the step replaces, as the workspace describes it.

@@ -13,11 +13,11 @@ use crate::model::{Names, Progress};
 pub(crate) struct SavedCode {
     /// The snapshot's directory, relative to `attempts`.
     pub(crate) path: String,
-    /// The number of the part of the original division whose pass it was saved for.
+    /// The number of the part whose pass it was saved for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) passed_part: Option<usize>,
-    /// Whether it was saved for the pass of a part that completes none of the original ones.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    /// What format 1 had instead of that if the part completed none of the original ones.
+    #[serde(default, skip_serializing)]
     pub(crate) passed_subdivision: bool,
     #[serde(flatten)]
     pub(crate) results: Results,

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::history::operation::OperationKind;
 use crate::history::record::Details;
-use crate::history::{Entry, Event, Line, OWN_TESTS_PASSED};
+use crate::history::{Entry, Event, Line};
 use crate::model::Names;
 use crate::model::change::Key;
 use crate::model::passed_parts::PartNumber;
@@ -332,7 +332,7 @@ impl Effort {
 
         if entry.is(Event::Reset) || entry.is(Event::Restore) {
             self.has_passed_own_tests = false;
-        } else if entry.event == OWN_TESTS_PASSED {
+        } else if entry.is(Event::OwnTestsPassed) {
             self.has_passed_own_tests = true;
         }
 

@@ -10,7 +10,7 @@ pub struct Done {
     pub at: Timestamp,
     /// The hash of the files that passed, in hexadecimal.
     pub hash: String,
-    /// Unknown keys from other releases, preserved on write.
+    /// Unknown keys, which are preserved on write.
     #[serde(flatten)]
     pub(crate) other: toml::Table,
 }

@@ -26,7 +26,7 @@ pub struct InterviewPlan {
     pub company: Option<String>,
     /// The level of the position.
     pub level: Level,
-    /// The day on which the pending tasks were scheduled. Earlier releases didn't record it.
+    /// The day on which the pending tasks were scheduled, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub scheduled_on: Option<Date>,
     /// The ids of the sections whose chapters the learner has opened during the plan.
@@ -43,7 +43,7 @@ pub struct InterviewPlan {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub adjustment: Option<Adjustment>,
     /// The tasks, ordered by date.
-    #[serde(default, rename = "task", with = "crate::model::legacy::stored_tasks")]
+    #[serde(default, rename = "task")]
     pub tasks: Vec<Task>,
 }
 

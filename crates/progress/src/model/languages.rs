@@ -4,27 +4,32 @@ use std::cmp::max_by_key;
 use std::collections::BTreeMap;
 
 use backlings_course::{Exercise, Language};
+use serde::{Deserialize, Serialize};
 
 /// The languages of a learner who hasn't chosen any.
 const DEFAULT: &[Language] = &[Language::KNOWN[0]];
 
-/// The learner's languages. `legacy::language_keys` converts them to and from the progress file.
-#[derive(Clone, Debug, Default, PartialEq)]
+/// The learner's languages.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Languages {
     /// The languages that the learner has chosen, starting with the one they prefer.
     pub(crate) order: Vec<Language>,
     /// The language of the projects' starters, if the learner has chosen one.
     pub(crate) project: Option<Language>,
     /// The exercises that were switched individually, keyed by name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) exercises: BTreeMap<String, Language>,
     /// A language at the end of `order` that an earlier release included without asking.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) implied: Option<Language>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) held_back: Option<HeldBack>,
 }
 
 /// The coding exercises that a language has gained since the learner chose it. They are *held back*:
 /// the learner keeps their current versions until they accept the offer to switch.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct HeldBack {
     pub(crate) language: Language,
     /// The lowest [`Exercise::since_revision`] among them.

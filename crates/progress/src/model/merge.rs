@@ -33,10 +33,6 @@ pub(crate) fn three_way(
         }
     }
 
-    merged.complete_part_counts(ours, base);
-    merged.complete_part_counts(theirs, base);
-    merged.drop_orphaned_part_counts();
-
     merged.drop_reviews_without_a_pass();
     if !merged.has_work_at(merged.current.as_deref()) {
         // One side may have passed the exercise that the other side had reached.

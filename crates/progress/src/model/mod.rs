@@ -4,7 +4,6 @@ pub(crate) mod change;
 pub(crate) mod done;
 pub(crate) mod interview_plan;
 pub(crate) mod languages;
-pub(crate) mod legacy;
 pub(crate) mod merge;
 pub(crate) mod passed_parts;
 
@@ -47,10 +46,7 @@ pub struct Progress {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub warm_up: bool,
     /// The project whose stages the learner has chosen to do before their roadmap.
-    #[serde(
-        flatten,
-        serialize_with = "crate::model::legacy::project_keys::serialize"
-    )]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub first_project: Option<FirstProject>,
     /// The names of the exercises that the learner has marked as known.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
@@ -93,7 +89,7 @@ pub struct Progress {
     /// The plan for an interview, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub interview_plan: Option<InterviewPlan>,
-    /// Unknown keys from other releases, preserved on write.
+    /// Unknown keys, which are preserved on write.
     #[serde(flatten)]
     pub(super) other: toml::Table,
 }
@@ -158,7 +154,7 @@ impl Progress {
         self.waiting_hash(name).is_some()
     }
 
-    /// Returns the hash of a waiting stage's code. Release 0.15 keeps the entry when the stage passes.
+    /// Returns the hash of a waiting stage's code.
     pub fn waiting_hash(&self, name: &str) -> Option<&str> {
         let hash = self.waiting.get(name)?;
         (!self.is_done(name) && !self.is_skipped(name)).then_some(hash)
@@ -182,8 +178,7 @@ impl Progress {
         !self.is_done(name) || self.in_review(name)
     }
 
-    /// Returns whether an exercise is skipped. An older release may have recorded a pass since,
-    /// which takes precedence.
+    /// Returns whether an exercise is skipped. A pass takes precedence.
     pub fn is_skipped(&self, name: &str) -> bool {
         (self.skipped.contains(name) || self.bypassed.contains(name)) && !self.is_done(name)
     }
@@ -223,18 +218,6 @@ impl Progress {
     /// Returns the number of hints shown for an exercise.
     pub fn hints_shown(&self, name: &str) -> u32 {
         self.hints.get(name).copied().unwrap_or(0)
-    }
-
-    /// Returns how many parts of the exercise's original division have passed. For its current parts,
-    /// use [`Self::passed_parts_of`].
-    pub fn parts_passed(&self, name: &str) -> usize {
-        self.parts.get(name).copied().unwrap_or(0)
-    }
-
-    pub(super) fn pass_parts(&mut self, name: &str, passed: usize) {
-        if passed > self.parts_passed(name) {
-            self.parts.insert(name.to_string(), passed);
-        }
     }
 
     /// Marks an exercise as done. Passing again with the same files changes nothing, except during
@@ -294,7 +277,7 @@ impl Progress {
     }
 
     /// Returns the exercise that the learner has left for a review, while they are at a review or have
-    /// just come back. An earlier release may have moved on without forgetting it.
+    /// just come back. After a merge, `return_to` may be left over from another place.
     pub fn place_before_review(&self) -> Option<&str> {
         let applies = self.is_at_review() || self.current == self.return_to;
         if applies {

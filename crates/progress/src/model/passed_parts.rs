@@ -1,11 +1,7 @@
-//! Counts the passed parts of an exercise in each way that the releases have divided it.
+//! Counts the passed parts of an exercise, which a later release of the course may subdivide.
 //!
-//! The key `NAME` counts the parts of the exercise's original division, which is all that releases up
-//! to 0.15 know. The key `NAME/8` counts those of a subdivision into eight parts. Those releases
-//! preserve and merge it like the count of an unknown exercise.
-//!
-//! A subdivision's count only exists along with the original one, which may be 0 for that reason. A reset
-//! therefore removes both, whichever release has logged it.
+//! A count's key names the division in which the parts were passed: `NAME` for the exercise's original
+//! one, and `NAME/8` for a subdivision into eight parts.
 
 use std::collections::BTreeMap;
 
@@ -26,28 +22,19 @@ pub struct PartNumber {
 
 const SEPARATOR: char = '/';
 
-/// Returns the counts that stand for `passed` of the exercise's current parts.
+/// Returns the count that stands for `passed` of the exercise's current parts.
 pub fn part_counts(exercise: &Exercise, passed: usize) -> PartCounts {
-    if passed == 0 {
-        return PartCounts::new();
+    let mut counts = PartCounts::new();
+    if passed > 0 {
+        let current_key = keys(&exercise.name, &exercise.divisions()).last();
+        counts.extend(current_key.map(|key| (key, passed)));
     }
-
-    let divisions = exercise.divisions();
-    keys(&exercise.name, &divisions)
-        .zip(divisions.completed_by(passed))
-        .collect()
+    counts
 }
 
-/// Returns how many parts of the original division `passed` of the current ones complete.
-pub fn original_count(exercise: &Exercise, passed: usize) -> usize {
-    let divisions = exercise.divisions();
-    divisions.completed_by(passed).next().unwrap_or(passed)
-}
-
-/// Returns how many current parts have passed. An earlier release only raises the counts that it knows,
-/// so the furthest one applies.
+/// Returns how many current parts have passed. Of the counts in several divisions, the furthest applies.
 pub fn current_count(counts: &PartCounts, name: &str, divisions: &Divisions) -> usize {
-    if !counts.contains_key(name) {
+    if counts.is_empty() {
         return 0;
     }
 
@@ -102,8 +89,9 @@ impl Progress {
 
     /// Returns [`Self::passed_parts_of`] for the exercises that have any, keyed by name.
     pub fn passed_parts_in(&self, course: &Course) -> BTreeMap<String, usize> {
-        let exercises = self.parts.keys().filter_map(|name| course.exercise(name));
-        exercises
+        self.parts
+            .keys()
+            .filter_map(|key| course.exercise(exercise_of(key)))
             .map(|exercise| (exercise.name.clone(), self.passed_parts_of(exercise)))
             .collect()
     }
@@ -118,33 +106,10 @@ impl Progress {
         raise(&mut self.parts, part_counts(exercise, passed));
     }
 
-    pub(crate) fn counts_subdivisions(&self) -> bool {
-        self.parts.keys().any(|key| key.contains(SEPARATOR))
-    }
-
     pub(crate) fn rename_parts(&mut self, old: &str, new: &str) {
         for (key, count) in counts_of(&self.parts, old) {
             self.parts.remove(&key);
             raise(&mut self.parts, [(key.replacen(old, new, 1), count)]);
-        }
-    }
-
-    /// Removes the counts of the subdivisions whose original count has been removed.
-    pub(crate) fn drop_orphaned_part_counts(&mut self) {
-        if self.counts_subdivisions() {
-            let all = self.parts.clone();
-            self.parts
-                .retain(|key, _| all.contains_key(exercise_of(key)));
-        }
-    }
-
-    /// After a merge, adds the other counts that go with each subdivision's count that `side` has won.
-    pub(crate) fn complete_part_counts(&mut self, side: &Self, base: &Self) {
-        for (key, count) in &side.parts {
-            let is_new = base.parts.get(key) != Some(count);
-            if key.contains(SEPARATOR) && is_new && self.parts.get(key) == Some(count) {
-                raise(&mut self.parts, counts_of(&side.parts, exercise_of(key)));
-            }
         }
     }
 }

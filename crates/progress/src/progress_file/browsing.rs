@@ -9,6 +9,7 @@ use crate::error::StateError;
 use crate::file_io::atomic_write;
 use crate::file_io::disk::Disk;
 use crate::file_io::paths::Paths;
+use crate::format_1;
 use crate::model::Progress;
 use crate::model::change::Change;
 
@@ -41,6 +42,11 @@ impl Browsing {
                 serde_json::from_slice(&bytes).log_error("parsing the browsing state")
             })
             .unwrap_or_default();
+
+        browsing
+            .changes
+            .iter_mut()
+            .for_each(format_1::convert_change);
 
         let applies = |change: &Change| progress.get(change.key, &change.name) == change.from;
         browsing.changes.retain(applies);

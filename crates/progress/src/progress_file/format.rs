@@ -7,21 +7,20 @@ use serde::de::DeserializeOwned;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, ValueDeserializer};
 
+use crate::format_1::{self, LanguageKeys};
 use crate::history::id::id_of;
 use crate::model::Progress;
 use crate::model::done::Done;
-use crate::model::legacy::project_keys::ProjectKeys;
 
 /// The format version that is written, and the newest one that can be read.
-const VERSION: i64 = 1;
+const VERSION: i64 = 2;
 
 const FIRST_LINE: &str = "# Your progress in this workspace. Maintained by backlings.";
 
 /// The end marker. Without it, a file truncated between two entries would still be valid TOML.
 const LAST_LINE: &str = "# end of progress";
 
-/// Begins the comment with the checksums of the text above it and of the history. Earlier releases drop
-/// the comment when they rewrite the file.
+/// Begins the comment with the checksums of the text above it and of the history.
 const CHECKSUMS: &str = "# checksums: ";
 
 const HISTORY_BYTES: &str = "history_bytes = ";
@@ -32,18 +31,18 @@ pub struct Stored {
     pub progress: Progress,
     /// The number of history bytes that the progress reflects.
     pub history_bytes: u64,
-    /// The ID of the history's last record when this release wrote the file. Earlier releases preserve it.
+    /// The ID of the history's last record when the file was written.
     pub history_head: Option<String>,
     /// The [`checksum`] of the last of those bytes, or `None` if the file has been edited since.
     pub history_checksum: Option<String>,
-    /// Whether a release that doesn't maintain `parts` has advanced `history_bytes`.
+    /// Whether the file has an earlier format. The next write converts it.
+    pub is_outdated: bool,
+    /// Whether its passed parts lag behind `history_bytes`, which is only possible in format 1.
     pub are_parts_stale: bool,
-    /// Whether a release that doesn't remove the counts of subdivided parts has done so.
-    pub are_subdivisions_stale: bool,
 }
 
 impl Stored {
-    /// Returns whether the file differs from what this release wrote.
+    /// Returns whether the file differs from what backlings wrote.
     pub fn is_edited(&self) -> bool {
         self.history_checksum.is_none()
     }
@@ -63,10 +62,6 @@ pub enum Parsed {
 #[derive(Serialize)]
 struct Document<'a> {
     format_version: i64,
-    /// A copy of `history_bytes`, which releases up to 0.13 preserve without advancing it.
-    parts_history_bytes: u64,
-    /// The same for releases up to 0.15, if the progress counts subdivided parts.
-    subdivisions_history_bytes: Option<u64>,
     #[serde(flatten)]
     progress: &'a Progress,
     history_bytes: u64,
@@ -75,11 +70,8 @@ struct Document<'a> {
 
 /// Renders the contents of `progress.toml`.
 pub fn render(stored: &Stored) -> Result<String, toml::ser::Error> {
-    let counts_subdivisions = stored.progress.counts_subdivisions();
     let document = Document {
         format_version: VERSION,
-        parts_history_bytes: stored.history_bytes,
-        subdivisions_history_bytes: counts_subdivisions.then_some(stored.history_bytes),
         progress: &stored.progress,
         history_bytes: stored.history_bytes,
         history_head: stored.history_head.as_deref(),
@@ -110,7 +102,7 @@ pub fn is_merged(lines: &[&str]) -> bool {
     count(lines, CHECKSUMS) > 1 || count(lines, HISTORY_BYTES) > 1
 }
 
-/// Returns whether only this release has written the versions that Git merged into `lines`.
+/// Returns whether each version that Git merged into `lines` has checksums, so that the history has its changes.
 pub fn has_checksum_of_each_side(lines: &[&str]) -> bool {
     count(lines, CHECKSUMS) >= count(lines, HISTORY_BYTES).max(2)
 }
@@ -128,6 +120,7 @@ pub fn home_of(key: &str) -> Option<&'static str> {
         | "current"
         | "return_to"
         | "warm_up"
+        | "first_project"
         | "project_first"
         | "other_project_first"
         | "skipped"
@@ -137,9 +130,8 @@ pub fn home_of(key: &str) -> Option<&'static str> {
         | "parts_history_bytes"
         | "subdivisions_history_bytes"
         | "history_head" => Some(""),
-        "order" | "problems" | "project" | "rust_exercises" | "go_exercises" | "go_problems" => {
-            Some("[languages]")
-        }
+        "order" | "implied" | "problems" | "project" | "rust_exercises" | "go_exercises"
+        | "go_problems" => Some("[languages]"),
         _ => None,
     }
 }
@@ -188,11 +180,8 @@ fn line_number(text: &str, offset: usize) -> usize {
 struct Parser {
     version: Option<i64>,
     history_bytes: u64,
-    parts_history_bytes: u64,
-    subdivisions_history_bytes: u64,
     history_head: Option<String>,
     progress: Progress,
-    project_keys: ProjectKeys,
     problem: Option<String>,
 }
 
@@ -218,21 +207,19 @@ impl Parser {
                 "return_to" => self.progress.return_to = self.parse_value(&key, value),
                 "history_bytes" => self.history_bytes = self.parse_value(&key, value),
                 "history_head" => self.history_head = self.parse_value(&key, value),
-                "parts_history_bytes" => self.parts_history_bytes = self.parse_value(&key, value),
-                "subdivisions_history_bytes" => {
-                    self.subdivisions_history_bytes = self.parse_value(&key, value);
-                }
                 "parts" => self.progress.parts = self.parse_value(&key, value),
                 "plan" => self.progress.plan = self.parse_value(&key, value),
                 "interview_plan" => self.progress.interview_plan = self.parse_value(&key, value),
                 "warm_up" => self.progress.warm_up = self.parse_value(&key, value),
-                "project_first" => self.project_keys.is_main_first = self.parse_value(&key, value),
-                "other_project_first" => self.project_keys.other = self.parse_value(&key, value),
+                "first_project" => self.progress.first_project = self.parse_value(&key, value),
                 "skipped" => self.progress.skipped = self.parse_value(&key, value),
                 "bypassed" => self.progress.bypassed = self.parse_value(&key, value),
                 "read" => self.progress.read = self.parse_value(&key, value),
                 "placement" => self.progress.placement = self.parse_value(&key, value),
-                "languages" => self.progress.languages = self.parse_value(&key, value),
+                "languages" => {
+                    let keys: LanguageKeys = self.parse_value(&key, value);
+                    self.progress.languages = keys.into_languages();
+                }
                 "capacity_sheets" => self.progress.capacity_sheets = self.parse_value(&key, value),
                 "queued_reviews" => self.progress.queued_reviews = self.parse_value(&key, value),
                 "done" => self.for_each_entry(&key, value, Self::parse_pass),
@@ -242,7 +229,7 @@ impl Parser {
                     }
                 }),
                 "waiting" => self.for_each_entry(&key, value, |parser, name, value| {
-                    // Release 0.15 preserves whatever lines Git has merged into this table.
+                    // Release 0.15 preserved whatever lines Git had merged into this table.
                     if let DeValue::String(hash) = value.as_ref() {
                         parser.progress.waiting.insert(name, hash.to_string());
                     }
@@ -327,23 +314,23 @@ impl Parser {
 
     /// Classifies the file by its format version and the problem that was reported, if any.
     fn finish(mut self, has_valid_syntax: bool, history_checksum: Option<String>) -> Parsed {
-        self.progress.first_project = self.project_keys.first_project();
+        format_1::convert_progress(&mut self.progress);
+        let offsets_differ = format_1::take_parts_offsets(&mut self.progress, self.history_bytes);
 
         match self.version {
             Some(version) if version > VERSION => return Parsed::Newer(version, self.progress),
-            Some(VERSION) => {}
+            Some(1..=VERSION) => {}
             _ => self.report("`format_version` is missing or invalid"),
         }
 
-        let are_subdivisions_stale = self.progress.counts_subdivisions()
-            && self.subdivisions_history_bytes != self.history_bytes;
+        let is_outdated = self.version != Some(VERSION);
         let mut stored = Stored {
             progress: self.progress,
             history_bytes: self.history_bytes,
             history_head: self.history_head,
             history_checksum,
-            are_parts_stale: self.parts_history_bytes != self.history_bytes,
-            are_subdivisions_stale,
+            is_outdated,
+            are_parts_stale: is_outdated && offsets_differ,
         };
         let Some(problem) = self.problem else {
             return Parsed::Good(stored);
@@ -440,7 +427,7 @@ mod tests {
         assert!(
             render(&progress)
                 .unwrap()
-                .contains("\nproject_first = true\n")
+                .contains("\nfirst_project = \"main\"\n")
         );
     }
 
@@ -505,7 +492,7 @@ mod tests {
     fn newer_format_is_distinguished_from_corruption() {
         let text = render(&sample())
             .unwrap()
-            .replace("format_version = 1", "format_version = 300");
+            .replace("format_version = 2", "format_version = 300");
         assert!(
             matches!(parse(text.as_bytes()), Parsed::Newer(300, seen) if seen.is_done("two_sum"))
         );

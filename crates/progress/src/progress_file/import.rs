@@ -100,7 +100,7 @@ impl Import {
         }
     }
 
-    /// Returns the keys that belong to other releases. They are preserved, but never logged.
+    /// Returns the unknown keys. They are preserved, but never logged.
     pub(crate) fn unknown_keys(&self) -> toml::Table {
         let versions = self.versions.iter().rev();
         versions.flat_map(|it| it.other.clone()).collect()

@@ -139,7 +139,7 @@ impl Loaded {
             log::debug!("the progress file was edited, or written by an earlier release");
             return Ok(false);
         };
-        if stored.are_subdivisions_stale {
+        if stored.are_parts_stale {
             log::debug!("an earlier release may have kept the counts of parts that were reset");
             return Ok(false);
         }

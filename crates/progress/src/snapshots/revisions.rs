@@ -38,9 +38,9 @@ pub struct Tested {
     pub passed_tests: usize,
     /// The number of tests, which is 0 if the code didn't get as far as running them.
     pub total_tests: usize,
-    /// The number of leading parts of the original division that passed.
-    pub passed_parts: usize,
-    /// The same for every division. Releases up to 0.15 leave it out.
+    /// What release 0.15 stored instead of `part_counts`. Read both with [`Self::passed_parts`].
+    #[serde(rename = "passed_parts", skip_serializing_if = "Option::is_none")]
+    pub original_parts: Option<usize>,
     #[serde(default, skip_serializing_if = "PartCounts::is_empty")]
     pub part_counts: PartCounts,
     /// The stages of its project that were bypassed.
@@ -49,6 +49,15 @@ pub struct Tested {
 }
 
 impl Tested {
+    pub fn passed_parts(&self) -> PartCounts {
+        let mut counts = self.part_counts.clone();
+        counts.extend(
+            self.original_parts
+                .map(|count| (self.exercise.clone(), count)),
+        );
+        counts
+    }
+
     pub fn has_passed(&self) -> bool {
         self.total_tests > 0 && self.passed_tests == self.total_tests
     }
@@ -277,7 +286,7 @@ mod tests {
                     hash: String::new(),
                     passed_tests: usize::from(number == 1),
                     total_tests: 2,
-                    passed_parts: 0,
+                    original_parts: None,
                     part_counts: PartCounts::new(),
                     bypassed: BTreeSet::new(),
                 },

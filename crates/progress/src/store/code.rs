@@ -14,7 +14,7 @@ use crate::history::Entry;
 use crate::history::operation::Scope;
 use crate::history::record::{Details, Record};
 use crate::history::saved_code::{Results, SavedCode};
-use crate::model::passed_parts::{counts_of, exercise_of, raise};
+use crate::model::passed_parts::exercise_of;
 use crate::model::{Names, Progress};
 use crate::snapshots::{self, Damage, Snapshot, SnapshotContents};
 
@@ -182,20 +182,14 @@ impl Store {
 
         let saved = self.save_judged(code, &why, at, hash)?;
         self.transact(|transaction, _| {
-            let original_before = transaction.progress().parts_passed(&exercise.name);
             if let Some(attempt) = attempt {
                 transaction.log(attempt);
             }
             transaction.change(|progress| progress.pass_parts_of(exercise, number));
-            let original_after = transaction.progress().parts_passed(&exercise.name);
 
             if let Ok(name) = &saved {
                 let mut snapshot = saved_code(name.clone(), code, transaction.progress());
-                if original_after > original_before {
-                    snapshot.passed_part = Some(original_after);
-                } else {
-                    snapshot.passed_subdivision = true;
-                }
+                snapshot.passed_part = Some(number);
                 log_snapshot(transaction, snapshot);
             }
             Ok(())
@@ -248,22 +242,12 @@ impl Store {
                 }
             }
 
-            for (name, &parts) in &results.parts {
+            for (key, &count) in &results.parts {
+                let name = exercise_of(key);
                 let progress = transaction.progress();
-                let is_subdivision = exercise_of(name) != name;
-                if is_subdivision || !progress.awaits_pass(name) {
-                    continue;
-                }
-
-                if parts > progress.parts_passed(name) {
-                    let mut entry = Entry::restored(now, name, None);
-                    entry.parts = Some(parts);
-                    transaction.log(&entry);
-                }
-
-                let counts = counts_of(&results.parts, name);
-                if counts.values().any(|&count| count > 0) {
-                    transaction.change(|progress| raise(&mut progress.parts, counts));
+                if progress.awaits_pass(name) && count > *progress.parts.get(key).unwrap_or(&0) {
+                    transaction.log(&Entry::restored(now, name, None));
+                    transaction.change(|progress| progress.parts.insert(key.clone(), count));
                 }
             }
             Ok(())

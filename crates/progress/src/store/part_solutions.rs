@@ -1,4 +1,4 @@
-//! Records the use of one part's solution. Release 0.15 reads these records as being about the whole one.
+//! Records the use of one part's solution.
 
 use jiff::Timestamp;
 

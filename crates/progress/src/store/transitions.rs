@@ -11,7 +11,7 @@ use crate::model::{Names, Progress};
 /// An exercise whose code was reset.
 pub struct WasReset {
     pub exercise: String,
-    /// The hash of the code that it had, by which earlier releases find its pass.
+    /// The hash of the code that it had.
     pub hash: String,
 }
 
@@ -91,7 +91,7 @@ impl Store {
         change: impl FnOnce(&mut Progress),
     ) -> Result<(), StateError> {
         self.transact(|transaction, _| {
-            transaction.log(&Entry::own_tests_passed(at, stage));
+            transaction.log(&Entry::event(at, stage, Event::OwnTestsPassed));
             transaction.change(|progress| {
                 progress.skipped.remove(stage);
                 progress.waiting.insert(stage.into(), hash.into());

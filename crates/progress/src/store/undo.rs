@@ -150,10 +150,6 @@ fn reverted(progress: &Progress, changes: &[Change]) -> Progress {
         }
     }
 
-    let mut after_operation = Progress::default();
-    after_operation.set_all(changes);
-    reverted.complete_part_counts(progress, &after_operation);
-
     reverted.drop_reviews_without_a_pass();
     if reverted.has_work_at(former_exercise.as_deref()) {
         reverted.current = former_exercise;
@@ -161,8 +157,7 @@ fn reverted(progress: &Progress, changes: &[Change]) -> Progress {
     reverted
 }
 
-/// Logs the events that lead to the results in `target`. The statistics and earlier releases only
-/// understand those.
+/// Logs the events that lead to the results in `target`. The statistics only understand those.
 fn log_results(transaction: &mut Transaction, target: &Progress, restored: &[String]) {
     let now = Timestamp::now();
     let before = transaction.progress().clone();
@@ -177,7 +172,7 @@ fn log_results(transaction: &mut Transaction, target: &Progress, restored: &[Str
     names.dedup();
 
     for name in &names {
-        let mut entry = if before.is_done(name) && !target.is_done(name) {
+        let entry = if before.is_done(name) && !target.is_done(name) {
             Entry::event(now, name, Event::Reopen)
         } else if target.in_review(name) && !before.in_review(name) {
             Entry::event(now, name, Event::Review)
@@ -186,7 +181,6 @@ fn log_results(transaction: &mut Transaction, target: &Progress, restored: &[Str
         } else {
             Entry::restored(now, name, None)
         };
-        entry.parts = target.parts.get(name).copied();
         transaction.log(&entry);
     }
 }

@@ -247,8 +247,7 @@ impl Store {
             history_bytes,
             history_head: Some(transaction.head.clone()),
             history_checksum: Some(format::checksum(&tail)),
-            are_parts_stale: false,
-            are_subdivisions_stale: false,
+            ..Stored::default()
         };
         let bytes = format::render(&stored)
             .map_err(|error| StateError::io("write", &paths.progress)(io::Error::other(error)))?
@@ -304,6 +303,7 @@ fn needs_rewrite(loaded: &Loaded, transaction: &Transaction, history_bytes: u64)
     match &loaded.file {
         ProgressFile::Good { stored, .. } => {
             loaded.replay.is_some()
+                || stored.is_outdated
                 || stored.progress != transaction.progress
                 || is_far_behind(stored, history_bytes)
         }

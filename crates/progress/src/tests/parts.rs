@@ -16,7 +16,7 @@ fn reset(store: &mut Store) {
 }
 
 fn passed(store: &Store) -> usize {
-    store.progress().parts_passed("long")
+    store.progress().parts.get("long").copied().unwrap_or(0)
 }
 
 #[test]
@@ -71,7 +71,6 @@ fn a_conflict_copy_adds_its_parts_unless_they_were_reset() {
 
 /// Passes parts of a subdivision in which each of two original parts has become three.
 fn pass_subdivided(progress: &mut Progress, passed: usize) {
-    progress.parts.insert("long".into(), passed / 3);
     progress.parts.insert("long/6".into(), passed);
 }
 
@@ -94,7 +93,11 @@ fn an_earlier_releases_reset_removes_subdivided_parts_that_its_progress_file_kee
     let (text, checksums) = file.split_once("# checksums: ").unwrap();
     let (_, ending) = checksums.split_once(' ').unwrap();
     let text = text.replace("long = 1\n", "long = 1\n\"long/6\" = 5\n");
-    let text = format!("subdivisions_history_bytes = {bytes_before}\n{text}");
+    let bytes = state_dir.text("history.jsonl").len();
+    let keys = format!(
+        "format_version = 1\nparts_history_bytes = {bytes}\nsubdivisions_history_bytes = {bytes_before}"
+    );
+    let text = text.replace("format_version = 2", &keys);
     let checksum = progress_file::format::checksum(text.as_bytes());
     state_dir.write(
         "progress.toml",

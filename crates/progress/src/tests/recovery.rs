@@ -188,13 +188,13 @@ fn pass_counts_even_if_its_snapshot_fails() {
 #[test]
 fn newer_format_is_read_but_never_written() {
     let (state_dir, text) = sample();
-    let newer = text.replace("format_version = 1", "format_version = 2");
+    let newer = text.replace("format_version = 2", "format_version = 3");
     // A newer backup counts too, because the same release must have written the main file.
     for (progress, backup) in [(&newer, &text), (&"x".to_string(), &newer)] {
         state_dir.write("progress.toml", progress);
         state_dir.write("progress.toml.bak", backup);
         let (mut store, notice) = state_dir.open_with_notice();
-        let expected = "was written by a newer release of backlings (format 2): update backlings";
+        let expected = "was written by a newer release of backlings (format 3): update backlings";
         assert!(notice.contains(expected), "{notice}");
         assert_eq!(done(&store), DONE);
         let before = state_dir.text("history.jsonl");
@@ -222,7 +222,7 @@ fn newer_format_is_read_but_never_written() {
 fn format_upgraded_while_open_is_not_overwritten() {
     let (state_dir, text) = sample();
     let mut store = state_dir.open();
-    let newer = text.replace("format_version = 1", "format_version = 2");
+    let newer = text.replace("format_version = 2", "format_version = 3");
     state_dir.write("progress.toml", &newer);
     store
         .update(|progress| progress.set_current("x"))

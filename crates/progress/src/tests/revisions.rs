@@ -15,7 +15,7 @@ fn test_code_with(store: &mut Store, second: i64, passed_tests: usize, other_fil
         hash: second.to_string(),
         passed_tests,
         total_tests: 9,
-        passed_parts: 0,
+        original_parts: None,
         part_counts: crate::PartCounts::new(),
         bypassed: Default::default(),
     };

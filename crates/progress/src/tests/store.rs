@@ -44,8 +44,7 @@ fn pass_is_written_to_progress_history_and_snapshot() {
         keys,
         format!(
             "# Your progress in this workspace. Maintained by backlings.\n\
-             format_version = 1\n\
-             parts_history_bytes = {bytes}\n\
+             format_version = 2\n\
              track = \"\"\n\
              roadmap = \"\"\n\
              history_bytes = {bytes}\n\

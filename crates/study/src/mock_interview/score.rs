@@ -45,7 +45,7 @@ impl Mock {
                 active_index = index;
 
                 code_hashes[index].push(entry.hash.to_string());
-                problem.parts = problem.parts.max(entry.parts);
+                problem.parts = problem.parts.max(entry.parts.or(entry.subdivided_parts));
                 problem.passed = pass_time(activity, &entry);
             }
         })?;

@@ -8,7 +8,6 @@ use backlings_course::Exercise;
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{
     Code, Entry, Event, Passed, Progress, Snapshot, SnapshotContents, StateError, Store,
-    original_count,
 };
 use backlings_study::note::{Audience, Note};
 use backlings_study::{credited_stages, current_names, project_note, servers};
@@ -333,7 +332,7 @@ fn record_failure(
         &hash,
     );
     let passed_parts = verdict.passed_parts();
-    entry.parts = passed_parts.map(|passed| original_count(copy.exercise, passed));
+    entry.set_passed_parts(copy.exercise, passed_parts);
 
     if let Some(number) = passed_parts
         && passes_new_part(copy.exercise, verdict, store.progress())
@@ -347,7 +346,11 @@ fn record_failure(
     let stage = copy.exercise;
     if verdict.passed_own_tests && stage.is_stage() && !store.progress().is_done(&stage.name) {
         record_own_parts(stage, &hash, code, store)?;
-        store.record(&Entry::own_tests_passed(Timestamp::now(), &stage.name))?;
+        store.record(&Entry::event(
+            Timestamp::now(),
+            &stage.name,
+            Event::OwnTestsPassed,
+        ))?;
     }
 
     Ok(keep_revision(copy, verdict, code.contents, store))

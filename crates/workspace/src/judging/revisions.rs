@@ -1,7 +1,7 @@
 //! Keeps the code that was tested recently, so that the learner can get back what they had minutes ago.
 
 use backlings_judge::Verdict;
-use backlings_progress::{Results, SnapshotContents, Store, Tested, original_count, part_counts};
+use backlings_progress::{Results, SnapshotContents, Store, Tested, part_counts};
 use jiff::Timestamp;
 
 use crate::WorkingCopy;
@@ -20,7 +20,7 @@ pub(super) fn keep_revision(
         hash: verdict.hash.to_string(),
         passed_tests: verdict.passed.len(),
         total_tests: verdict.expected.len(),
-        passed_parts: original_count(copy.exercise, passed_parts),
+        original_parts: None,
         part_counts: part_counts(copy.exercise, passed_parts),
         bypassed: Results::of(store.progress(), &copy.answered()).bypassed,
     };

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use backlings_base::logging::LogError;
 use backlings_course::Exercise;
 use backlings_judge::ProjectTree;
-use backlings_progress::{Entry, Progress, StateError, Store};
+use backlings_progress::{Entry, Event, Progress, StateError, Store};
 use backlings_study::catch_up::bypass_stages_before;
 use jiff::Timestamp;
 
@@ -48,7 +48,7 @@ impl<'a> ProjectCode<'a> {
         let mut joined = store.progress().clone();
         join(&mut joined);
         if joined != *store.progress() {
-            store.record(&Entry::joined(Timestamp::now(), &stage.name))?;
+            store.record(&Entry::event(Timestamp::now(), &stage.name, Event::Join))?;
             store.update(join)?;
         }
 
@@ -116,7 +116,7 @@ impl<'a> ProjectCode<'a> {
         let stages = self.course.all_stages(project);
         let mut last_join = stages[0];
         store.replay(|entry| {
-            if entry.is_join()
+            if entry.is(Event::Join)
                 && entry.time() <= Some(time)
                 && let Some(stage) = stages.iter().find(|it| it.name == entry.exercise)
             {

@@ -82,11 +82,10 @@ fn restore_revision(
     store: &mut Store,
 ) -> anyhow::Result<Saved> {
     let mut results = Results {
-        parts: [(tested.exercise.clone(), tested.passed_parts)].into(),
+        parts: tested.passed_parts(),
         bypassed: tested.bypassed.clone(),
         ..Results::default()
     };
-    results.parts.extend(tested.part_counts.clone());
 
     if tested.has_passed() {
         let hashes = [tested.hash.clone()];

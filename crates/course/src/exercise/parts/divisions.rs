@@ -41,12 +41,6 @@ impl Divisions {
         Some(ends.iter().take(count).next_back().copied().unwrap_or(0))
     }
 
-    /// Returns how many parts of each division the first `count` current parts complete, oldest first.
-    pub fn completed_by(&self, count: usize) -> impl Iterator<Item = usize> {
-        let completed = move |ends: &Vec<usize>| ends.partition_point(|&end| end <= count);
-        self.former.iter().map(completed).chain([count])
-    }
-
     /// Says what is wrong if a division doesn't subdivide the one before it.
     pub(crate) fn error(&self) -> Option<String> {
         let size = self.current_size;
@@ -87,8 +81,6 @@ mod tests {
         assert_eq!(divisions.convert(3, 4), Some(5));
         assert_eq!(divisions.convert(4, 6), Some(4));
         assert_eq!(divisions.convert(4, 9), None);
-        assert_eq!(Vec::from_iter(divisions.completed_by(2)), [0, 1, 2]);
-        assert_eq!(Vec::from_iter(divisions.completed_by(3)), [1, 2, 3]);
     }
 
     #[test]

@@ -40,7 +40,7 @@ impl Kind {
     pub(super) fn of(entry: &Entry<'_>) -> Option<Self> {
         if entry.passed() {
             Some(Self::Passed)
-        } else if entry.is_provisional_pass() {
+        } else if entry.is(Event::OwnTestsPassed) {
             Some(Self::BeganWaiting)
         } else if entry.is(Event::Reopen) {
             Some(Self::Reopened)
