@@ -20,7 +20,7 @@ struct Doctor {
 }
 
 pub(crate) fn run(global: &Global, format: Format) -> anyhow::Result<Exit> {
-    let findings = findings(global, format);
+    let findings = findings(global);
     let healthy = findings
         .iter()
         .all(|finding| finding.state != State::Missing);
@@ -37,7 +37,7 @@ pub(crate) fn run(global: &Global, format: Format) -> anyhow::Result<Exit> {
 }
 
 /// Runs every check. It works without a workspace or a course, and reports on those too.
-fn findings(global: &Global, format: Format) -> Vec<Finding> {
+fn findings(global: &Global) -> Vec<Finding> {
     let cwd = std::env::current_dir().unwrap_or_default();
     let workspace = find_workspace(global, &cwd);
     let workspace = workspace.as_ref();
@@ -54,10 +54,7 @@ fn findings(global: &Global, format: Format) -> Vec<Finding> {
     let mut findings = doctor::tools(&cwd, workspace, course.as_ref(), writes_rust);
     if let Some(context) = context {
         learner::add_needs(context, &mut findings);
-        // Scripts may rely on the order in JSON.
-        if matches!(format, Format::Text) {
-            learner::sort_by_relevance(context, &mut findings);
-        }
+        learner::sort_by_relevance(context, &mut findings);
     }
 
     findings.push(doctor::course(global.track.as_deref()));

@@ -86,7 +86,6 @@ def program_steps() -> list[Step]:
             script("install_from_path", "tools/ci/install path"),
             script("install_from_git", "tools/ci/install git"),
             script("wheel", wheel),
-            script("kit_api", "tools/ci/kit-api"),
         ),
     ]
 

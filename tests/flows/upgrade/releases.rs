@@ -73,7 +73,7 @@ fn a_read_only_workspace_of_each_release_opens() {
 
         assert_eq!(stderr(&output), "", "{}", release.version);
         let listed: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-        assert_eq!(listed["exercises"].as_array().unwrap().len(), 2);
+        assert_eq!(listed["exercises"][0]["name"], "two_sum");
     }
 }
 

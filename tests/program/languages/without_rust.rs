@@ -371,8 +371,9 @@ fn doctor_requires_rust_only_of_a_learner_who_writes_it() {
         let mut doctor = project.command(&["doctor", "--format=json"]);
         let output = doctor.env("PATH", project.path()).output().unwrap();
         let report: Value = serde_json::from_slice(&output.stdout).unwrap();
-        let rust = &report["findings"][0];
-        assert!(rust["name"] == "Rust" && rust["state"] == state, "{rust}");
+        let mut findings = report["findings"].as_array().unwrap().iter();
+        let rust = findings.find(|it| it["name"] == "Rust").unwrap();
+        assert_eq!(rust["state"], state, "{rust}");
         let wants_linker = report.to_string().contains("no C compiler");
         assert_eq!(wants_linker, cfg!(unix) && state == "missing");
     }

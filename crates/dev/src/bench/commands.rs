@@ -118,7 +118,7 @@ fn reset_an_edit(contender: &Contender, exercise: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Appends the verdicts of a learner whose editor saves automatically, linked as releases since 0.15 do.
+/// Appends the verdicts of a learner whose editor saves automatically, linked as the store links them.
 fn append_history(contender: &Contender, exercises: &[&str]) -> anyhow::Result<()> {
     const BYTES: usize = HISTORY_MB * 1_000_000;
 

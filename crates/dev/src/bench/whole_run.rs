@@ -161,7 +161,6 @@ fn time_pass(contender: &Contender, stage: &Exercise) -> anyhow::Result<Times> {
     let start = Instant::now();
     let mut watched = WatchedStage::spawn(contender.program(), &workspace, stage)?;
 
-    // Releases up to 0.15 also log that the stage's own tests have passed, but make the learner wait.
     let can_go_on = format!("Checking {} in the background", stage.name);
     let went_on_at = watched.time_text(&can_go_on)?;
     let wall_clock = start.elapsed();

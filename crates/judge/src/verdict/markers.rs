@@ -4,8 +4,8 @@
 //! Python and Go. `tests/repository/markers.rs` checks that both sides agree, and lists the files
 //! that write each marker.
 //!
-//! Don't reword a marker. Hints are matched by hashes of failure messages, and custom courses use
-//! the kits of earlier releases.
+//! Don't reword a marker. Hints are matched by hashes of failure messages, and a custom course may have
+//! its own copy of the kit.
 
 // Unfinished code
 

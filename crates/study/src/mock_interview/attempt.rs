@@ -6,8 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Mock, MockKind};
 
-/// The results have their own file, because an older release would drop unknown fields when it
-/// rewrites the interview's record.
+/// The name of the file that holds the results, next to the interview's record.
 const RESULTS: &str = "attempt.toml";
 
 /// One attempt at a design problem.

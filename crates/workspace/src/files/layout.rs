@@ -35,7 +35,7 @@ pub(crate) struct MinimalLayout {
     /// The languages that the workspace is configured for, even if only one exercise uses them.
     pub(crate) configured: BTreeSet<Language>,
     /// Whether an exercise is left out until it is [required](super::required) or opened, even in
-    /// those languages. Releases up to 0.17 ignore this key.
+    /// those languages.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     on_demand: bool,
 }

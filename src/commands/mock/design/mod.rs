@@ -86,7 +86,7 @@ pub(super) fn run(context: &Context, name: &str) -> anyhow::Result<Exit> {
     let mock = Mocks::of(context).begin_design(&problem, &context.store)?;
     output::lines(introduction(context, &problem))?;
     if !prompt::possible() {
-        // Scripts expect every file from the start.
+        // Without a terminal, nobody can ask for the next step.
         Mocks::of(context)
             .design(&mock, &problem)
             .reveal_steps(problem.steps.len())?;

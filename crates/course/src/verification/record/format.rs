@@ -1,7 +1,4 @@
 //! The TOML format of an exercise's record file. Each wrong answer's failures take one line.
-//!
-//! Earlier releases reject a file that has an unknown table or key, and then show no hints. The
-//! format therefore stays a subset of theirs.
 
 use std::collections::BTreeMap;
 
