@@ -6,18 +6,28 @@ use std::path::Path;
 use backlings_course::Language;
 use backlings_progress::{Progress, TaskKind};
 
-use crate::support::fixtures::releases::{
-    ANSWER_PATH, EDIT, RELEASES, Release, assert_has_learners_work, progress_in, unpack,
-};
+use crate::support::fixtures::releases::{assert_has_learners_work, progress_in, unpack};
 use crate::support::{TestProject, stderr};
+
+/// Each release, with the number of today's parts of `uber_nearest_drivers` that its learner has passed.
+const RELEASES: [(&str, u64); 5] = [
+    ("0.14", 3),
+    ("0.15", 3),
+    ("0.16", 3),
+    ("0.17", 4),
+    ("0.18", 4),
+];
+
+const ANSWER_PATH: &str = "exercises/01_data_structures/two_sum/python/two_sum.py";
+const EDIT: &str = "# An edit after the pass.\n";
 
 #[test]
 fn the_workspace_of_each_release_opens_whole() {
-    for release in &RELEASES {
-        println!("release {}", release.version);
+    for (release, passed_parts) in RELEASES {
+        println!("release {release}");
         let project = TestProject::course(&[]);
         let root = project.workspace();
-        unpack(release.archive, &root);
+        unpack(release, &root);
 
         let file = root.join(".backlings/progress.toml");
         let history = root.join(".backlings/history.jsonl");
@@ -25,9 +35,11 @@ fn the_workspace_of_each_release_opens_whole() {
         let old_history = read(&history);
         assert_is_whole(&progress_in(&root), &stored);
 
-        assert_shows_passed_parts(&project, release);
+        let (_, shown) = project.json(&["show", "uber_nearest_drivers"]);
+        assert_eq!(shown["exercise"]["parts_passed"], passed_parts);
+
         assert_restores_snapshot_and_edit(&project);
-        assert!(read(&file).contains("\nformat_version = 2\n"));
+        assert!(read(&file).starts_with("format_version = 2\n"));
         assert!(read(&history).starts_with(&old_history));
         let converted = progress_in(&root);
         assert_is_whole(&converted, &stored);
@@ -51,9 +63,9 @@ fn a_read_only_workspace_of_each_release_opens() {
     let executable = fs::File::open(env!("CARGO_BIN_EXE_backlings")).unwrap();
     let program = format!("/proc/self/fd/{}", executable.as_raw_fd());
 
-    for release in &RELEASES {
+    for (release, _) in RELEASES {
         let project = TestProject::course(&[]);
-        unpack(release.archive, &project.workspace());
+        unpack(release, &project.workspace());
         let chmod = |mode| {
             let status = Command::new("chmod")
                 .args(["-R", mode])
@@ -71,7 +83,7 @@ fn a_read_only_workspace_of_each_release_opens() {
         let output = list.output().unwrap();
         chmod("u+w");
 
-        assert_eq!(stderr(&output), "", "{}", release.version);
+        assert_eq!(stderr(&output), "", "{release}");
         let listed: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
         assert_eq!(listed["exercises"][0]["name"], "two_sum");
     }
@@ -113,11 +125,6 @@ fn assert_is_whole(progress: &Progress, stored: &toml::Table) {
         );
     }
     assert!(plan.tasks.iter().any(|task| task.kind == TaskKind::Reading));
-}
-
-fn assert_shows_passed_parts(project: &TestProject, release: &Release) {
-    let (_, shown) = project.json(&["show", "uber_nearest_drivers"]);
-    assert_eq!(shown["exercise"]["parts_passed"], release.passed_parts);
 }
 
 fn assert_restores_snapshot_and_edit(project: &TestProject) {

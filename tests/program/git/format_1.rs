@@ -6,15 +6,13 @@ use std::path::{Path, PathBuf};
 use backlings_course::Language;
 use backlings_progress::{Store, TaskKind};
 
-use crate::support::fixtures::releases::{
-    LATER_WORK_IN_0_18, OF_0_18, assert_has_learners_work, progress_in, unpack,
-};
+use crate::support::fixtures::releases::{assert_has_learners_work, progress_in, unpack};
 use crate::support::git::{commit, git};
 use crate::support::{TestProject, skip_without_git};
 
 fn committed_in_0_18() -> TestProject {
     let project = TestProject::course(&[]);
-    unpack(OF_0_18, &project.workspace());
+    unpack("0.18", &project.workspace());
     git(&project.workspace(), "init --quiet --initial-branch=main");
     commit(&project.workspace());
     project
@@ -33,9 +31,12 @@ fn pass(root: &Path, exercise: &str) {
         .unwrap();
 }
 
-fn has_format(root: &Path, version: u8) -> bool {
+/// Returns the format version that release 0.18 goes by, which is the first in the file.
+fn format_of(root: &Path) -> u8 {
     let text = fs::read_to_string(root.join(".backlings/progress.toml")).unwrap();
-    text.contains(&format!("\nformat_version = {version}\n"))
+    let mut lines = text.lines().take_while(|line| !line.starts_with('['));
+    let version = lines.find_map(|line| line.strip_prefix("format_version = "));
+    version.unwrap().parse().unwrap()
 }
 
 #[track_caller]
@@ -67,7 +68,7 @@ fn a_clone_with_unpushed_work_from_0_18_merges_and_loses_nothing() {
 
         pass(&desktop, "merge_sort");
         commit(&desktop);
-        unpack(LATER_WORK_IN_0_18, &laptop);
+        unpack("0.18-later", &laptop);
         if is_laptop_converted {
             pass(&laptop, "stack");
         }
@@ -87,9 +88,9 @@ fn a_clone_with_unpushed_work_from_0_18_merges_and_loses_nothing() {
         };
 
         pull(first, second);
+        assert_eq!(format_of(first), 2);
         assert_has_work_of_both(first);
         pass(first, "level_order");
-        assert!(has_format(first, 2) && !has_format(first, 1));
         commit(first);
 
         pull(second, first);
@@ -111,11 +112,11 @@ fn a_format_1_file_that_git_brings_back_loses_no_later_pass() {
     let expected = progress_in(&root);
 
     git(&root, "checkout --quiet -- .backlings/progress.toml");
-    assert!(has_format(&root, 1));
+    assert_eq!(format_of(&root), 1);
     assert_eq!(progress_in(&root), expected);
 
     project.succeed(&["skip", "heap_sort"]);
-    assert!(has_format(&root, 2));
+    assert_eq!(format_of(&root), 2);
     assert_has_learners_work(&progress_in(&root));
     assert!(progress_in(&root).is_done("merge_sort"));
 }

@@ -15,7 +15,9 @@ use crate::model::done::Done;
 /// The format version that is written, and the newest one that can be read.
 const VERSION: i64 = 2;
 
-const FIRST_LINE: &str = "# Your progress in this workspace. Maintained by backlings.";
+/// In format 1, this came before the version. Because the version is now above it, Git merges that line
+/// without a conflict and keeps it at the top, where release 0.18 finds it and leaves the file alone.
+const HEADER: &str = "# Your progress in this workspace. Maintained by backlings.";
 
 /// The end marker. Without it, a file truncated between two entries would still be valid TOML.
 const LAST_LINE: &str = "# end of progress";
@@ -61,7 +63,6 @@ pub enum Parsed {
 
 #[derive(Serialize)]
 struct Document<'a> {
-    format_version: i64,
     #[serde(flatten)]
     progress: &'a Progress,
     history_bytes: u64,
@@ -71,13 +72,13 @@ struct Document<'a> {
 /// Renders the contents of `progress.toml`.
 pub fn render(stored: &Stored) -> Result<String, toml::ser::Error> {
     let document = Document {
-        format_version: VERSION,
         progress: &stored.progress,
         history_bytes: stored.history_bytes,
         history_head: stored.history_head.as_deref(),
     };
 
-    let mut text = format!("{FIRST_LINE}\n{}\n", toml::to_string(&document)?);
+    let body = toml::to_string(&document)?;
+    let mut text = format!("format_version = {VERSION}\n{HEADER}\n{body}\n");
     if let Some(of_history) = &stored.history_checksum {
         let of_text = checksum(text.as_bytes());
         text += &format!("{CHECKSUMS}{of_text} {of_history}\n");
@@ -114,7 +115,8 @@ fn count(lines: &[&str], start: &str) -> usize {
 /// Returns the header of the table that a key belongs to, where the key alone tells.
 pub fn home_of(key: &str) -> Option<&'static str> {
     match key {
-        "track"
+        "format_version"
+        | "track"
         | "roadmap"
         | "roadmap_revision"
         | "current"

@@ -169,6 +169,18 @@ fn lines_that_a_union_puts_under_another_header_keep_their_meaning() {
     assert!(store.progress().done.is_empty());
 }
 
+#[test]
+fn a_newer_format_is_recognized_wherever_a_union_puts_its_version() {
+    let [state_dir, _] = two_computers();
+    let union = "format_version = 2\nhistory_bytes = 10\n\n[hints]\n\
+                 format_version = 3\nhistory_bytes = 20\n\n# end of progress\n";
+    state_dir.write("progress.toml", union);
+
+    let (mut store, notice) = state_dir.open_with_notice();
+    assert!(notice.contains("newer release"), "{notice}");
+    assert!(try_pass(&mut store, "trie", 9).is_err());
+}
+
 /// The progress file of release 0.14 after a conflict.
 const CONFLICT: &str = r#"format_version = 1
 roadmap = "junior"

@@ -43,8 +43,8 @@ fn pass_is_written_to_progress_history_and_snapshot() {
     assert_eq!(
         keys,
         format!(
-            "# Your progress in this workspace. Maintained by backlings.\n\
-             format_version = 2\n\
+            "format_version = 2\n\
+             # Your progress in this workspace. Maintained by backlings.\n\
              track = \"\"\n\
              roadmap = \"\"\n\
              history_bytes = {bytes}\n\
