@@ -1,7 +1,12 @@
-//! Checks that the last part of each design exercise needs a decision, and not just other counts.
+//! Checks that each design exercise accepts the usual designs, and that it needs a decision and not
+//! just other counts.
 
 #[path = "../../exercises/06_system_design_problems/design_instagram/workload.rs"]
 mod instagram;
+#[path = "../../exercises/18_cloud_aws/design_multi_region/workload.rs"]
+mod multi_region;
+#[path = "../../exercises/06_system_design_problems/design_netflix/workload.rs"]
+mod netflix;
 #[path = "../../exercises/06_system_design_problems/design_twitter_feed/workload.rs"]
 mod twitter_feed;
 #[path = "../../exercises/06_system_design_problems/design_uber/workload.rs"]
@@ -20,7 +25,7 @@ struct Design {
     part_3: Workload,
 }
 
-fn designs(course: &Course) -> [Design; 4] {
+fn designs(course: &Course) -> [Design; 6] {
     let design = |name, part_2, part_3| Design {
         exercise: course.exercise(name).unwrap().clone(),
         part_2,
@@ -39,6 +44,12 @@ fn designs(course: &Course) -> [Design; 4] {
         ),
         design("design_instagram", instagram::part_2(), instagram::part_3()),
         design("design_uber", uber::part_2(), uber::part_3()),
+        design("design_netflix", netflix::part_2(), netflix::part_3()),
+        design(
+            "design_multi_region",
+            multi_region::part_2(),
+            multi_region::part_3(),
+        ),
     ]
 }
 
@@ -80,10 +91,11 @@ fn template(workload: &Workload, has_queue: bool) -> String {
 
         let start = if flow.internal { "api" } else { "lb -> api" };
         let is_queued = has_queue && !is_read && !flow.synchronous;
-        let queue = if is_queued { "-> queue" } else { "" };
+        let queue = if is_queued { "-> queue -> workers" } else { "" };
         let store = if write.volatile { "memory" } else { "db" };
         let path = match write.data {
             Data::Files if is_read => "edge -> shield -> media".into(),
+            Data::Files if flow.needs_service => "api -> media".into(),
             Data::Files => "media".into(),
             Data::Events | Data::Records => format!("{start} {queue} -> {store}"),
         };
@@ -94,6 +106,7 @@ fn template(workload: &Workload, has_queue: bool) -> String {
         ("lb", "balancer"),
         ("api", "service"),
         ("queue", "queue"),
+        ("workers", "service"),
         ("memory", "cache"),
         ("db", "database"),
         ("edge", "cdn hit=95%"),
@@ -129,23 +142,32 @@ fn passes_at_some_counts(workload: &Workload, sheet: &str) -> bool {
     };
 
     let mut machines_left = budget;
+    let mut database_machines = 0;
     for (index, line) in lines.iter().enumerate() {
-        if with_counts(line, (1, 1)).is_none() {
+        let Some(smallest) = with_counts(line, (1, 1)) else {
             continue;
-        }
+        };
 
         let works_with = |machines: &u32| {
-            let shards = (1..=*machines).filter(|shards| machines.is_multiple_of(*shards));
+            let most_shards = if smallest.contains("shards=") {
+                *machines
+            } else {
+                1
+            };
+            let shards = (1..=most_shards).filter(|shards| machines.is_multiple_of(*shards));
             shards
                 .into_iter()
                 .any(|shards| works(index, (shards, machines / shards)))
         };
-        match (1..=machines_left).find(works_with) {
-            Some(machines) => machines_left -= machines,
-            None => return false,
+        let Some(machines) = (1..=machines_left).find(works_with) else {
+            return false;
+        };
+        machines_left -= machines;
+        if line.contains("= database") {
+            database_machines += machines;
         }
     }
-    true
+    database_machines <= workload.database_machines.unwrap_or(budget)
 }
 
 /// Replaces the shards and replicas in a line, if it defines a component that has machines.
@@ -215,4 +237,60 @@ fn the_solution_and_the_afterwords_alternative_pass_both_parts() {
         let hops = sheets.map(|sheet| sheet.matches("->").count());
         assert_ne!(hops[0], hops[1], "the designs only differ in their counts");
     }
+}
+
+/// Returns a design's solution after replacing some of its text.
+fn variant(course: &Course, design: &Design, replacements: &[(&str, &str)]) -> String {
+    let mut sheet = design.solution(course);
+    for (from, to) in replacements {
+        assert!(sheet.contains(from), "{sheet} has no {from:?}");
+        sheet = sheet.replace(from, to);
+    }
+    sheet
+}
+
+#[test]
+fn the_usual_additions_fit_in_the_budgets() {
+    const CLICKS: &str = "clicks = queue shards=4 replicas=3\ncounters = service replicas=100\n\
+        stats = database shards=40 replicas=2\n[estimates]\nclick_qps = 139k\n[flows]";
+    const TRACKED: &str = "tracked = client -> lb -> api -> hot_links -> links";
+    const KAFKA: &str =
+        "updates = kafka shards=13 replicas=3\nconsumers = service replicas=310\n[flows]";
+    const RESIZERS: &str = "jobs = queue replicas=3\nresizers = service replicas=2\n[flows]";
+    const LICENSES: &str =
+        "drm = service replicas=149\nsessions = cache shards=4 replicas=3\n[flows]";
+
+    let course = backlings::official::course().unwrap();
+    let [shortener, twitter, instagram, uber, netflix, checkout] = designs(&course);
+    let side_effect = format!("{TRACKED} -> clicks -> counters -> stats");
+    let own_flow = format!("{TRACKED}\nclick = api -> clicks -> counters -> stats");
+
+    #[rustfmt::skip]
+    let variants: [(&Design, &[(&str, &str)]); 9] = [
+        (&shortener, &[("[flows]", CLICKS), (TRACKED, &side_effect)]),
+        (&shortener, &[("[flows]", CLICKS), (TRACKED, &own_flow)]),
+        (&shortener, &[("[flows]", "keys = service replicas=2\n[flows]"), ("api -> links", "api -> keys -> api -> links")]),
+        (&twitter, &[("api -> timelines", "api -> timelines -> recent_posts -> posts"), ("shards=24", "shards=26")]),
+        (&twitter, &[("fan_out = ", "fan_out = new_posts -> ")]),
+        (&instagram, &[("[flows]", RESIZERS), ("client -> photos", "client -> photos -> jobs -> resizers -> photos")]),
+        (&uber, &[("[flows]", KAFKA), ("gateways -> ", "gateways -> updates -> consumers -> ")]),
+        (&netflix, &[("[flows]", LICENSES), ("playback -> hot_titles -> titles", "playback -> sessions -> hot_titles -> titles -> drm")]),
+        (&checkout, &[("cache shards=2", "database shards=7")]),
+    ];
+    for (design, replacements) in variants {
+        let sheet = variant(&course, design, replacements);
+        for workload in [&design.part_2, &design.part_3] {
+            let findings = findings(workload, &sheet);
+            assert!(findings.is_empty(), "{sheet}\n{findings:?}");
+        }
+    }
+}
+
+#[test]
+fn the_room_for_consumers_is_no_room_for_locations_on_disk() {
+    let course = backlings::official::course().unwrap();
+    let [_, _, _, uber, ..] = designs(&course);
+    let sheet = uber.solution_of_part_2(&course);
+    let on_disk = sheet.replace("geo_index = cache", "geo_index = database");
+    assert!(!passes_at_some_counts(&uber.part_2, &on_disk));
 }

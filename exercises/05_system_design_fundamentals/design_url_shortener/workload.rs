@@ -23,7 +23,8 @@ pub fn part_2() -> Workload {
 
     Workload {
         availability: 0.9999,
-        machines: 185,
+        machines: 195,
+        strict: true,
         flows: vec![shorten, redirect],
         ..Workload::default()
     }

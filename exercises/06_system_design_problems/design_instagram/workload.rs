@@ -48,7 +48,8 @@ fn with_viral_photo(extra_likes: f64, extra_counts: f64) -> Workload {
 
     Workload {
         availability: 0.9999,
-        machines: 300,
+        machines: 340,
+        strict: true,
         flows: vec![upload, view, like, count],
         ..Workload::default()
     }

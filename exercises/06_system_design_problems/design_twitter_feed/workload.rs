@@ -32,6 +32,7 @@ fn with_deadline(deadline_s: Option<f64>) -> Workload {
     let fan_out = Flow {
         internal: true,
         needs_service: true,
+        caused_by: Some("post".into()),
         volatile: true,
         stored: vec![USERS, 500.0],
         data: Data::Records,
@@ -58,13 +59,15 @@ fn with_deadline(deadline_s: Option<f64>) -> Workload {
 
     Workload {
         availability: 0.9999,
-        machines: 400,
+        machines: 440,
+        strict: true,
         flows: vec![post, fan_out, timeline, pull],
         fan_out: Some(FanOut {
             push: "fan_out".into(),
             pull: "pull".into(),
             accounts: ACCOUNTS.into(),
         }),
+        ..Workload::default()
     }
 }
 

@@ -49,7 +49,9 @@ fn with_crowded_cell(extra_locations: f64, extra_searches: f64) -> Workload {
 
     Workload {
         availability: 0.9999,
-        machines: 580,
+        machines: 900,
+        database_machines: Some(150),
+        strict: true,
         flows: vec![location, nearby, trip, read("status", "trip", 10.0)],
         ..Workload::default()
     }

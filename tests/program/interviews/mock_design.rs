@@ -164,6 +164,25 @@ fn the_answer_is_revealed_after_the_interview_and_the_scores_are_recorded() {
 }
 
 #[test]
+fn a_course_opts_in_to_surviving_the_loss_of_a_machine() {
+    let project = project();
+    let sheet = start(&project, "notes");
+    write(&sheet, &GOOD.replace("hit=80%", "hit=55%"));
+    run(&project, &["mock", "check"], 0);
+
+    let interview = project
+        .course_dir()
+        .join("solutions/designs/notes/interview.toml");
+    write(
+        &interview,
+        &INTERVIEW.replace("[workload]", "[workload]\nstrict = true"),
+    );
+    let report = run(&project, &["mock", "check"], 1);
+    assert_has(&report, "Failover on line 9: If a machine fails, `db`");
+    assert_has(&report, "(2k writes / 2 shards + 9k reads / 2 machines)");
+}
+
+#[test]
 fn a_sheet_can_be_practiced_without_an_interview() {
     let project = project();
     assert_has(&run(&project, &["mock", "design"], 0), "notes Notes");

@@ -1,10 +1,11 @@
 //! Checks a capacity sheet by routing the workload's peak traffic through the learner's components.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
-use crate::component::Kind;
-use crate::load::{Demand, Traffic};
+use crate::budget;
+use crate::load::Demand;
 use crate::report::{Category, Finding, Report};
+use crate::route::{Access, Hop};
 use crate::sheet::{Section, Sheet};
 use crate::spelling::did_you_mean;
 use crate::units::at_most;
@@ -131,7 +132,7 @@ impl Workload {
 
         let mut demands = vec![Demand::default(); sheet.components.len()];
         self.route_flows(sheet, &extra_paths, &mut demands, report);
-        let mut caveats = route_extra_paths(sheet, &extra_paths, &mut demands, report);
+        let mut caveats = self.route_extra_paths(sheet, &extra_paths, &mut demands, report);
 
         self.check_targets(sheet, &demands, report);
         for (component, demand) in sheet.components.iter().zip(&demands) {
@@ -145,6 +146,7 @@ impl Workload {
             }
         }
 
+        self.check_failures(sheet, &demands, report);
         self.check_budget(sheet, &demands, report);
 
         let findings = &report.findings[earlier_findings..];
@@ -161,7 +163,7 @@ impl Workload {
 
     /// Describes an architecture that has passed.
     fn summary(&self, sheet: &Sheet, demands: &[Demand], hides_loads: bool) -> String {
-        let machines = sheet.machines();
+        let machines = budget::machines(sheet, demands);
         let budget = self.machines;
         let summary =
             format!("The design meets every target with {machines} of {budget} machines.");
@@ -197,24 +199,68 @@ impl Workload {
                 continue;
             };
 
-            let traffic = Traffic {
-                is_write: flow.is_write(),
-                peak: flow.peak(),
-                hot: flow.hot,
-                gb_per_day: flow.gb_per_day(),
-            };
-            demands[path[0]].used = true;
-            sheet.route(sheet.without_caller(flow, path), traffic, demands);
+            let hops = sheet.route(self, flow, path);
+            add_load(sheet, path, &hops, demands);
+            demands[path[0]].is_required = true;
+            for hop in hops.iter().filter(|hop| hop.access != Access::SideEffect) {
+                demands[hop.at].is_required = true;
+            }
             if flow.is_write() {
                 for index in sheet.stores(self, flow) {
                     demands[index].gb += flow.stored_gb();
                 }
             }
 
-            if let Some(error) = sheet.path_error(self, flow, path) {
+            if let Some(error) = sheet.path_error(self, flow, path, &hops) {
                 report.add(Category::Path, line, format!("`{name}` {error}."));
             }
         }
+    }
+
+    /// Adds the load of the paths that the problem doesn't ask for to `demands`, and checks them.
+    /// Returns a note for each one whose load is unknown.
+    fn route_extra_paths(
+        &self,
+        sheet: &Sheet,
+        extra_paths: &BTreeMap<String, Vec<usize>>,
+        demands: &mut [Demand],
+        report: &mut Report,
+    ) -> Vec<String> {
+        let receivers = sheet.paths.values().flat_map(|path| &path[1..]);
+        let mut busy: HashSet<usize> = receivers.copied().collect();
+        busy.extend((0..demands.len()).filter(|at| demands[*at].used));
+
+        let mut notes = Vec::new();
+        for (name, path) in extra_paths {
+            let rate = sheet
+                .estimates
+                .get(&format!("{name}_qps"))
+                .copied()
+                .flatten();
+            if rate.is_none() {
+                notes.push(format!(
+                    "The load of `{name}` isn't checked. To check it, add `{name}_qps` to [estimates]."
+                ));
+            }
+
+            let hops = sheet.route_extra(self, path, rate.unwrap_or(0.0), &busy);
+            add_load(sheet, path, &hops, demands);
+
+            if let Some(error) = sheet.extra_path_error(self, path, &hops) {
+                let line = sheet.line(Section::Flows, name);
+                report.add(Category::Path, line, format!("`{name}` {error}."));
+            }
+        }
+        notes
+    }
+}
+
+fn add_load(sheet: &Sheet, path: &[usize], hops: &[Hop], demands: &mut [Demand]) {
+    for at in path {
+        demands[*at].used = true;
+    }
+    for hop in hops {
+        demands[hop.at].add(&sheet.components[hop.at], hop);
     }
 }
 
@@ -223,42 +269,4 @@ impl Workload {
 fn misspelling<'a>(name: &str, own: impl Iterator<Item = &'a String>) -> String {
     let similar = did_you_mean(name, own.map(String::as_str));
     similar.map_or_else(String::new, |similar| format!(" Is `{similar}` a typo?"))
-}
-
-/// Adds the load of the paths that the problem doesn't ask for to `demands`, and checks them. Returns
-/// a note for each one whose load is unknown.
-fn route_extra_paths(
-    sheet: &Sheet,
-    extra_paths: &BTreeMap<String, Vec<usize>>,
-    demands: &mut [Demand],
-    report: &mut Report,
-) -> Vec<String> {
-    let mut notes = Vec::new();
-    for (name, path) in extra_paths {
-        let rate = sheet
-            .estimates
-            .get(&format!("{name}_qps"))
-            .copied()
-            .flatten();
-        if rate.is_none() {
-            notes.push(format!(
-                "The load of `{name}` isn't checked. To check it, add `{name}_qps` to [estimates]."
-            ));
-        }
-
-        // Only a write can pass through a queue. Anything else may be a read, which costs less.
-        let traffic = Traffic {
-            is_write: sheet.kinds(path).contains(&Kind::Queue),
-            peak: rate.unwrap_or(0.0),
-            hot: 0.0,
-            gb_per_day: 0.0,
-        };
-        sheet.route(path, traffic, demands);
-
-        if let Some(error) = sheet.extra_path_error(path) {
-            let line = sheet.line(Section::Flows, name);
-            report.add(Category::Path, line, format!("`{name}` {error}."));
-        }
-    }
-    notes
 }

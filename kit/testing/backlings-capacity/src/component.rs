@@ -9,6 +9,8 @@ const MAX_COUNT: u32 = 1_000_000;
 pub(crate) const MAX_HIT: f64 = 0.95;
 /// The share of its request rate that a machine may use at peak.
 const MAX_UTILIZATION: f64 = 0.7;
+/// The time that a write takes to reach another region and to be acknowledged.
+pub(crate) const CROSS_REGION_MS: f64 = 70.0;
 /// The probability that a machine is down.
 const DOWNTIME: f64 = 0.001;
 
@@ -142,6 +144,10 @@ pub(crate) struct Component {
     pub(crate) shards: f64,
     /// The number of machines per shard.
     pub(crate) replicas: f64,
+    /// The number of regions over which each shard's replicas are spread evenly.
+    pub(crate) regions: f64,
+    /// The number of replicas that must have a write before it is acknowledged.
+    pub(crate) acks: f64,
     /// The fraction of reads that stop here.
     pub(crate) hit: f64,
     /// How long a service collects writes before it sends them on, or 0.
@@ -172,6 +178,8 @@ impl Component {
             line,
             shards: 1.0,
             replicas: 1.0,
+            regions: 1.0,
+            acks: 1.0,
             hit: 0.0,
             batch_ms: 0.0,
         };
@@ -186,6 +194,15 @@ impl Component {
                 "shards" if is_supported => component.shards = parse_count(option, value)?,
                 "replicas" if is_supported => component.replicas = parse_count(option, value)?,
                 "hit" if is_supported => component.hit = parse_hit(value)?,
+                "regions" if !kind.is_managed() => component.regions = parse_count(option, value)?,
+                "acks" if matches!(kind, Kind::Database | Kind::Queue) => {
+                    component.acks = parse_count(option, value)?;
+                }
+                "acks" => {
+                    return Err(format!(
+                        "only a database or a queue has `acks`, so remove it from this {word}"
+                    ));
+                }
                 "batch" if kind == Kind::Service => {
                     let unit = words.next_if(|word| milliseconds_in(word).is_some());
                     component.batch_ms = parse_batch(&[value, unit.unwrap_or("")].concat())?;
@@ -201,6 +218,15 @@ impl Component {
                         "a {word} has no option `{option}`; write `{word} {options}=N`"
                     ));
                 }
+            }
+        }
+
+        let replicas = component.replicas;
+        for (option, count) in [("regions", component.regions), ("acks", component.acks)] {
+            if count > replicas {
+                return Err(format!(
+                    "`{option}={count}` needs at least {count} replicas, but `replicas={replicas}` counts those of all regions"
+                ));
             }
         }
         Ok(component)
@@ -219,6 +245,16 @@ impl Component {
 
     pub(crate) fn is_stateful(&self) -> bool {
         self.gb() > 0.0
+    }
+
+    /// Returns whether it has all of its data, so that a read goes no further.
+    pub(crate) fn is_store(&self) -> bool {
+        matches!(self.kind, Kind::Database | Kind::Blob | Kind::Cache) && self.hit == 0.0
+    }
+
+    /// Returns whether a write needs more acknowledgments than the smallest region can give.
+    pub(crate) fn waits_for_another_region(&self) -> bool {
+        self.acks > (self.replicas / self.regions).floor()
     }
 
     /// Returns how many more writes per second it can take for a moment, on top of a load per machine.

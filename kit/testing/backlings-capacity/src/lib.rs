@@ -8,6 +8,7 @@
 //! let workload = Workload {
 //!     availability: 0.9999,
 //!     machines: 10,
+//!     strict: true,
 //!     flows: vec![Flow {
 //!         name: "save".into(),
 //!         requests: vec![50e6],
@@ -29,17 +30,21 @@
 //! ```
 //!
 //! The machines' limits are made up for practice. The model doesn't see prices, network bandwidth, open
-//! connections, regions or stale reads.
+//! connections or stale reads.
 
+mod budget;
 mod calculation;
 mod check;
 mod component;
+mod failure;
 mod fan_out;
 mod load;
 mod path;
 mod report;
+mod route;
 mod sheet;
 mod spelling;
+mod stores;
 mod targets;
 #[cfg(test)]
 mod tests;

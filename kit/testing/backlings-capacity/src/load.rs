@@ -1,20 +1,9 @@
-//! Routes traffic through the components, and checks that each one can carry its share.
+//! Adds up the load on each component, and checks that the component can carry it.
 
 use crate::component::{Component, Kind, MAX_HIT};
 use crate::report::{Category, Overload, Report};
-use crate::sheet::Sheet;
+use crate::route::{Access, Hop};
 use crate::units::{at_most, count, exact, size};
-
-/// The requests of one flow.
-#[derive(Clone, Copy)]
-pub(crate) struct Traffic {
-    pub(crate) is_write: bool,
-    /// Requests per second.
-    pub(crate) peak: f64,
-    /// The hot key's requests, which come on top, as a share of `peak`.
-    pub(crate) hot: f64,
-    pub(crate) gb_per_day: f64,
-}
 
 /// What the flows demand of one component. The rates are per second.
 #[derive(Clone, Copy, Default)]
@@ -26,60 +15,45 @@ pub(crate) struct Demand {
     hot_reads: f64,
     hot_writes: f64,
     pub(crate) gb: f64,
+    /// Whether it is on any path.
     pub(crate) used: bool,
-}
-
-impl Sheet {
-    /// Adds a flow's traffic to the components on its path.
-    pub(crate) fn route(&self, path: &[usize], traffic: Traffic, demands: &mut [Demand]) {
-        // The shares of the flow that no cache has served, and no batch has merged, so far.
-        let mut spread = 1.0;
-        let mut hot = traffic.hot;
-
-        for (hop, at) in (1..).zip(path) {
-            let component = &self.components[*at];
-            let demand = &mut demands[*at];
-            demand.used = true;
-
-            let (on_all_shards, on_one_shard) = if component.kind.is_sharded_by_key() {
-                (traffic.peak * spread, traffic.peak * hot)
-            } else {
-                (traffic.peak * (spread + hot), 0.0)
-            };
-
-            if traffic.is_write {
-                demand.writes += on_all_shards;
-                demand.hot_writes += on_one_shard;
-                let max_hot_writes = component.max_writes_per_key();
-                if traffic.peak * hot > max_hot_writes {
-                    hot = max_hot_writes / traffic.peak;
-                }
-                continue;
-            }
-
-            demand.reads += on_all_shards;
-            demand.hot_reads += on_one_shard;
-            let is_last_hop = hop == path.len();
-            if !is_last_hop {
-                demand.gb += component.working_set_gb(traffic.gb_per_day * spread);
-            }
-
-            spread *= 1.0 - component.hit;
-            // The most popular key is never evicted.
-            if component.hit > 0.0 {
-                hot = 0.0;
-            }
-        }
-    }
+    /// Whether it does work that the problem asks for, and not just work that the learner added.
+    pub(crate) is_required: bool,
 }
 
 impl Demand {
+    /// Adds the requests that one flow sends to the component.
+    pub(crate) fn add(&mut self, component: &Component, hop: &Hop) {
+        let traffic = hop.traffic;
+        let (on_all_shards, on_one_shard) = if component.kind.is_sharded_by_key() {
+            (traffic.spread, traffic.hot)
+        } else {
+            (traffic.spread + traffic.hot, 0.0)
+        };
+
+        if hop.access.is_write() {
+            self.writes += on_all_shards;
+            self.hot_writes += on_one_shard;
+        } else {
+            self.reads += on_all_shards;
+            self.hot_reads += on_one_shard;
+        }
+        if hop.access == Access::ReadThrough {
+            self.gb += component.working_set_gb(traffic.gb_per_day);
+        }
+    }
+
+    /// Returns whether the component's busiest machine has enough headroom.
+    pub(crate) fn fits(&self, component: &Component) -> bool {
+        at_most(self.load(component), component.safe_load())
+    }
+
     /// Returns the requests per second on the component's busiest machine.
     pub(crate) fn load(&self, component: &Component) -> f64 {
         component.load(self.reads, self.writes) + self.hot_load(component)
     }
 
-    fn hot_load(&self, component: &Component) -> f64 {
+    pub(crate) fn hot_load(&self, component: &Component) -> f64 {
         self.hot_reads / component.replicas + self.hot_writes
     }
 
@@ -104,7 +78,7 @@ impl Demand {
         let name = &component.name;
         let line = Some(component.line);
 
-        if !at_most(self.load(component), component.safe_load()) {
+        if !self.fits(component) {
             report.add_overload(Category::Bottleneck, line, self.bottleneck(component));
         }
 
@@ -141,7 +115,7 @@ impl Demand {
     }
 
     /// Writes out the calculation of [`Self::load`].
-    fn sum(&self, component: &Component) -> String {
+    pub(crate) fn sum(&self, component: &Component) -> String {
         let share = |number: f64, noun: &str| match number {
             1.0 => String::new(),
             _ => format!(" / {number} {noun}"),

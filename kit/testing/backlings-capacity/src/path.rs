@@ -1,9 +1,11 @@
-//! Decides whether a request can travel along a path, and where a write's data ends up.
+//! Decides whether a request can travel along a path.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 
-use crate::component::Kind;
+use crate::component::{Kind, MAX_HIT};
+use crate::route::Hop;
 use crate::sheet::Sheet;
+use crate::units::{at_most, percent};
 use crate::workload::{Data, Flow, Workload};
 
 impl Sheet {
@@ -13,10 +15,14 @@ impl Sheet {
         workload: &Workload,
         flow: &Flow,
         path: &[usize],
+        hops: &[Hop],
     ) -> Option<String> {
-        let kinds = self.kinds(path);
+        let mut kinds = self.kinds(path);
         let origin = if flow.internal {
-            self.internal_error(workload, flow, path)
+            if flow.is_write() {
+                remove_prefill(&mut kinds);
+            }
+            self.internal_error(workload, flow, path, &kinds)
         } else {
             let write = flow.reads.as_ref().and_then(|name| workload.flow(name));
             client_error(&kinds, write.unwrap_or(flow).data)
@@ -29,73 +35,81 @@ impl Sheet {
             .or_else(|| self.repeat_error(path, flow.reads.is_some()))
             .or_else(|| self.storage_error(workload, flow, path))
             .or_else(|| self.acknowledgment_error(flow, path))
-    }
-
-    /// Removes the service that sends an internal read. It is already handling a request of another
-    /// flow, so naming it costs no time and no capacity.
-    pub(crate) fn without_caller<'p>(&self, flow: &Flow, path: &'p [usize]) -> &'p [usize] {
-        match self.kinds(path).as_slice() {
-            [Kind::Service, _, ..] if flow.internal && !flow.is_write() => &path[1..],
-            _ => path,
-        }
+            .or_else(|| self.strict_error(workload, path, hops))
     }
 
     /// Explains why a flow that the learner added is impossible, whatever its purpose.
-    pub(crate) fn extra_path_error(&self, path: &[usize]) -> Option<String> {
-        cdn_error(&self.kinds(path))
+    pub(crate) fn extra_path_error(
+        &self,
+        workload: &Workload,
+        path: &[usize],
+        hops: &[Hop],
+    ) -> Option<String> {
+        let mut kinds = self.kinds(path);
+        remove_prefill(&mut kinds);
+        cdn_error(&kinds)
             .or_else(|| self.balancer_error(path))
             .or_else(|| self.repeat_error(path, false))
-    }
-
-    /// Returns the components that must hold all of a write flow's data. They are the stores on its
-    /// path that it is read from or, if it is never read, the largest one, which may be an archive.
-    pub(crate) fn stores(&self, workload: &Workload, write: &Flow) -> BTreeSet<usize> {
-        let candidates = self.possible_stores(write);
-        let flows = workload.flows.iter();
-        let reads = flows.filter(|flow| flow.reads.as_ref() == Some(&write.name));
-        let ends = reads.filter_map(|read| self.paths.get(&read.name)?.last().copied());
-        let mut stores: BTreeSet<usize> = ends.filter(|at| candidates.contains(at)).collect();
-        if stores.is_empty() {
-            let size = |at: &usize| self.components[*at].gb();
-            let path = self.paths.get(&write.name).into_iter().flatten().copied();
-            let archives = path.filter(|at| self.components[*at].kind == Kind::Blob);
-            let candidates = candidates.into_iter().chain(archives);
-            stores.extend(candidates.max_by(|one, two| size(one).total_cmp(&size(two))));
-        }
-        stores
-    }
-
-    /// Returns the components on a write flow's path that may store its data.
-    fn possible_stores(&self, write: &Flow) -> Vec<usize> {
-        let path = self.paths.get(&write.name).into_iter().flatten().copied();
-        let mut stores: Vec<usize> = path
-            .filter(|at| match self.components[*at].kind {
-                Kind::Database => true,
-                Kind::Blob => write.data != Data::Records,
-                Kind::Cache => write.volatile,
-                _ => false,
-            })
-            .collect();
-        // A cache with a hit ratio has only a part of the data that is stored behind it.
-        let is_complete = |at: &usize| self.components[*at].hit == 0.0;
-        if stores.iter().any(is_complete) {
-            stores.retain(is_complete);
-        }
-        stores
+            .or_else(|| self.strict_error(workload, path, hops))
     }
 
     pub(crate) fn kinds(&self, path: &[usize]) -> Vec<Kind> {
         path.iter().map(|at| self.components[*at].kind).collect()
     }
 
-    fn internal_error(&self, workload: &Workload, flow: &Flow, path: &[usize]) -> Option<String> {
-        match self.kinds(path).as_slice() {
+    /// Returns the position of the first queue on a path or, if there is none, the path's length.
+    pub(crate) fn first_queue(&self, path: &[usize]) -> usize {
+        let queue = self.kinds(path).iter().position(|it| *it == Kind::Queue);
+        queue.unwrap_or(path.len())
+    }
+
+    fn strict_error(&self, workload: &Workload, path: &[usize], hops: &[Hop]) -> Option<String> {
+        if !workload.strict {
+            return None;
+        }
+        self.consumer_error(path).or_else(|| self.hit_error(hops))
+    }
+
+    fn consumer_error(&self, path: &[usize]) -> Option<String> {
+        path.windows(2).find_map(|pair| {
+            let from = &self.components[pair[0]];
+            let to = &self.components[pair[1]];
+            (from.kind == Kind::Queue && to.kind != Kind::Service).then(|| {
+                format!(
+                    "goes from `{}` to `{}`, but only a service takes work from a queue. Add a consumer between them",
+                    from.name, to.name
+                )
+            })
+        })
+    }
+
+    /// A second cache sees only the keys that are too rare for the first one.
+    fn hit_error(&self, hops: &[Hop]) -> Option<String> {
+        let mut hit_ratios = hops.iter().map(|hop| (hop, 1.0 - hop.traffic.cache_misses));
+        let (hop, hit) = hit_ratios.find(|(_, hit)| !at_most(*hit, MAX_HIT))?;
+        Some(format!(
+            "has caches that serve {} of its reads before `{}`, but together they can serve at most {}. \
+             Lower a `hit`, or remove a cache",
+            percent(hit),
+            self.components[hop.at].name,
+            percent(MAX_HIT)
+        ))
+    }
+
+    fn internal_error(
+        &self,
+        workload: &Workload,
+        flow: &Flow,
+        path: &[usize],
+        kinds: &[Kind],
+    ) -> Option<String> {
+        match kinds {
             kinds if kinds.contains(&Kind::Cdn) => Some(MISPLACED_CDN.into()),
             [
                 Kind::Database | Kind::Cache,
                 ..,
                 Kind::Service | Kind::Balancer,
-            ] if flow.reads.is_none() && !self.kinds(path).contains(&Kind::Queue) => {
+            ] if flow.reads.is_none() && !kinds.contains(&Kind::Queue) => {
                 let store = &self.components[path[0]].name;
                 Some(format!(
                     "runs backward, because `{store}` can't call a service"
@@ -193,16 +207,38 @@ impl Sheet {
                 (_, true) => "must be stored in a cache, a database or a blob store",
                 (_, false) => "must be durable, but it never reaches a database or a blob store",
             };
-            return self.possible_stores(flow).is_empty().then(|| error.into());
+            let Some(store) = self.possible_stores(flow).pop() else {
+                return Some(error.into());
+            };
+
+            let store = &self.components[store];
+            return (workload.strict && !store.is_store()).then(|| {
+                format!(
+                    "is only stored in `{}`, but a cache with `hit` keeps just a part of the data. \
+                     Remove `hit`, or put a store after it",
+                    store.name
+                )
+            });
         };
-        if self.kinds(path).contains(&Kind::Queue) {
-            return Some("waits for its data, so it can't pass through a queue".into());
-        }
-        let write = workload.flow(source)?;
-        let stores = self.possible_stores(write);
+        let stores = self.possible_stores(workload.flow(source)?);
         let name = &self.components[*stores.first()?].name;
-        (!stores.contains(path.last()?))
-            .then(|| format!("must end at `{name}`, where `{source}` stores its data"))
+        let lookups = &path[..self.first_queue(path)];
+
+        let Some(store) = self.store_of_read(workload, flow, path) else {
+            return Some(if lookups.len() < path.len() {
+                format!("waits for its data, so it must reach `{name}` before any queue")
+            } else {
+                format!("must reach `{name}`, where `{source}` stores its data")
+            });
+        };
+
+        let last = &self.components[*lookups[store + 1..].last()?];
+        (last.hit > 0.0).then(|| {
+            format!(
+                "has no store after `{}` for its misses. A cache with `hit` comes before its store",
+                last.name
+            )
+        })
     }
 }
 
@@ -210,6 +246,15 @@ const MISPLACED_CDN: &str = "can't use a cdn there, because a cdn only faces cli
 
 fn behind_edge(kinds: &[Kind]) -> &[Kind] {
     &kinds[kinds.iter().take_while(|kind| **kind == Kind::Cdn).count()..]
+}
+
+/// Removes the CDNs at the end of a write, to which a blob store may push its files ahead of time.
+fn remove_prefill(kinds: &mut Vec<Kind>) {
+    if let Some(last) = kinds.iter().rposition(|kind| *kind != Kind::Cdn)
+        && kinds[last] == Kind::Blob
+    {
+        kinds.truncate(last + 1);
+    }
 }
 
 fn cdn_error(kinds: &[Kind]) -> Option<String> {

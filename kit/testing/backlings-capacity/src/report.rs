@@ -20,6 +20,8 @@ pub enum Category {
     SinglePointOfFailure,
     /// A component can't hold its data.
     Storage,
+    /// A component doesn't survive the loss of a machine or a region.
+    Failover,
     /// A flow is too slow, or not available enough.
     Target,
     /// The design has too many machines.
@@ -36,6 +38,7 @@ impl fmt::Display for Category {
             Self::Bottleneck => "Bottleneck",
             Self::SinglePointOfFailure => "Single point of failure",
             Self::Storage => "Out of space",
+            Self::Failover => "Failover",
             Self::Target => "Missed target",
             Self::Budget => "Over budget",
         })

@@ -10,7 +10,7 @@ use crate::workload::Workload;
 
 /// The words that may start a path without being components, also in the plural.
 const CLIENTS: &str = "client user browser phone driver rider provider buyer seller customer viewer \
-    player fan follower author sender device";
+    player fan follower author sender device editor studio admin shopper visitor";
 /// The number of invalid flows to report. Each one is compared with every component for a suggestion.
 const MAX_INVALID_FLOWS: usize = 20;
 /// The largest number of components that an error lists.
@@ -106,12 +106,6 @@ impl Sheet {
     /// Returns the number of the line that has an entry.
     pub(crate) fn line(&self, section: Section, name: &str) -> Option<usize> {
         self.lines.get(&(section, name.into())).copied()
-    }
-
-    /// Returns the number of machines that count toward the budget.
-    pub(crate) fn machines(&self) -> f64 {
-        let each = self.components.iter().map(Component::machines);
-        each.fold(0.0, |all, next| all + next)
     }
 
     /// Returns a note if an entry is an estimate that nothing asks for, or sets an option twice.

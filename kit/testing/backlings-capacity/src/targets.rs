@@ -1,16 +1,14 @@
-//! Checks a design against its targets for latency, delay, availability and the number of machines.
+//! Checks a design against its targets for latency, delay and availability.
 
 use std::collections::BTreeSet;
 
-use crate::component::{Component, Kind};
+use crate::component::{CROSS_REGION_MS, Component};
 use crate::load::Demand;
 use crate::report::{Category, Overload, Report};
+use crate::route::{Access, Hop};
 use crate::sheet::{Section, Sheet};
 use crate::units::{at_most, count, percent};
 use crate::workload::{Flow, Workload};
-
-/// The number of components that a message about the budget names.
-const MAX_COSTLIEST: usize = 3;
 
 impl Workload {
     /// Reports every flow that is too slow, but only the least available one, because one weak
@@ -23,12 +21,14 @@ impl Workload {
                 continue;
             };
 
-            check_latency(sheet, flow, path, report);
-            self.check_delay(sheet, flow, path, demands, report);
+            let hops = sheet.route(self, flow, path);
+            check_latency(sheet, flow, &hops, report);
+            self.check_delay(sheet, flow, &hops, demands, report);
 
-            let availability: f64 = BTreeSet::from_iter(synchronous_part(sheet, flow, path))
+            let awaited = hops.iter().filter(|hop| hop.is_awaited).map(|hop| hop.at);
+            let availability: f64 = BTreeSet::from_iter(awaited)
                 .into_iter()
-                .map(|at| &sheet.components[*at])
+                .map(|at| &sheet.components[at])
                 .filter(|component| !component.kind.is_managed())
                 .map(Component::availability)
                 .product();
@@ -54,19 +54,19 @@ impl Workload {
         &self,
         sheet: &Sheet,
         flow: &Flow,
-        path: &[usize],
+        hops: &[Hop],
         demands: &[Demand],
         report: &mut Report,
     ) {
         let stores = sheet.stores(self, flow);
-        let last_store = path.iter().rposition(|at| stores.contains(at));
+        let last_store = hops.iter().rposition(|hop| stores.contains(&hop.at));
         let (Some(deadline), Some(last_store)) = (flow.deadline_s, last_store) else {
             return;
         };
 
         let name = &flow.name;
-        let hops = path[..=last_store].iter();
-        let components = hops.clone().map(|at| &sheet.components[*at]);
+        let hops = hops[..=last_store].iter();
+        let components = hops.clone().map(|hop| &sheet.components[hop.at]);
         let waiting: f64 = components.clone().map(|it| it.batch_ms / 1000.0).sum();
         if !at_most(waiting, deadline) {
             let waiting = count(waiting);
@@ -78,13 +78,13 @@ impl Workload {
             return;
         }
 
-        let spare_rates = hops.map(|at| {
-            let component = &sheet.components[*at];
-            (
-                component,
-                component.spare_writes(demands[*at].load(component)),
-            )
-        });
+        let spare_rates = hops
+            .filter(|hop| hop.access != Access::Handover)
+            .map(|hop| {
+                let component = &sheet.components[hop.at];
+                let load = demands[hop.at].load(component);
+                (component, component.spare_writes(load))
+            });
         let narrowest = spare_rates.min_by(|one, two| one.1.total_cmp(&two.1));
         // A component with nothing to spare has been reported as a bottleneck.
         if let Some(followers) = self.largest_push(flow)
@@ -107,66 +107,26 @@ impl Workload {
             report.add_overload(Category::Target, Some(component.line), overload);
         }
     }
-
-    /// Reports a design with too many machines, and points to the component that could save the most.
-    pub(crate) fn check_budget(&self, sheet: &Sheet, demands: &[Demand], report: &mut Report) {
-        let machines = sheet.machines();
-        let budget = self.machines;
-        if machines <= budget.into() {
-            return;
-        }
-
-        let mut by_cost = Vec::from_iter(sheet.components.iter().filter(|it| it.machines() > 0.0));
-        by_cost.sort_by(|one, two| two.machines().total_cmp(&one.machines()));
-        let costliest: Vec<String> = by_cost
-            .iter()
-            .take(MAX_COSTLIEST)
-            .map(|it| format!("{} for the {} `{}`", it.machines(), it.kind.name(), it.name))
-            .collect();
-        let message = format!(
-            "you use {machines} machines, but the budget is {budget}. That includes {}.",
-            costliest.join(", ")
-        );
-
-        // The traffic dictates the size of a stateless component, whereas a store can be replaced.
-        let avoidable = sheet
-            .components
-            .iter()
-            .zip(demands)
-            .map(|(component, demand)| {
-                let needed = if component.is_stateful() {
-                    0.0
-                } else {
-                    demand.load(component) / component.safe_load()
-                };
-                (component.line, component.machines() * (1.0 - needed))
-            });
-        let most_avoidable = avoidable.max_by(|one, two| one.1.total_cmp(&two.1));
-        report.add(Category::Budget, most_avoidable.map(|it| it.0), message);
-    }
 }
 
-/// Returns the hops that a request waits for. A write returns once it reaches a queue.
-fn synchronous_part<'p>(sheet: &Sheet, flow: &Flow, path: &'p [usize]) -> &'p [usize] {
-    let queue = sheet.kinds(path).iter().position(|it| *it == Kind::Queue);
-    match queue {
-        Some(queue) if flow.is_write() => &path[..=queue],
-        _ => path,
-    }
-}
-
-fn check_latency(sheet: &Sheet, flow: &Flow, path: &[usize], report: &mut Report) {
+fn check_latency(sheet: &Sheet, flow: &Flow, hops: &[Hop], report: &mut Report) {
     let mut p99 = 0.0;
     let mut terms = Vec::new();
-    for at in synchronous_part(sheet, flow, sheet.without_caller(flow, path)) {
-        let component = &sheet.components[*at];
+    for hop in hops.iter().filter(|hop| hop.is_awaited) {
+        let component = &sheet.components[hop.at];
         let latency = component.kind.limits().p99_ms;
         p99 += latency;
         terms.push(format!("{latency} in `{}`", component.name));
 
-        if flow.is_write() && component.batch_ms > 0.0 {
+        if hop.access.is_write() && component.batch_ms > 0.0 {
             p99 += component.batch_ms;
             terms.push(format!("{} for its batch", component.batch_ms));
+        }
+        if hop.access.is_write() && component.waits_for_another_region() {
+            p99 += CROSS_REGION_MS;
+            terms.push(format!(
+                "{CROSS_REGION_MS} for its `acks` from another region"
+            ));
         }
     }
 

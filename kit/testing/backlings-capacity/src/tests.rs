@@ -17,7 +17,8 @@ fn notes() -> Workload {
         availability: 0.9999,
         machines: 40,
         flows: vec![save, load],
-        fan_out: None,
+        strict: true,
+        ..Workload::default()
     }
 }
 
@@ -90,7 +91,7 @@ fn the_capacity_check_names_each_kind_of_mistake() {
         ("api -> db", "api -> api -> db", "`save` has a p99 of 51 ms"),
         ("replicas=16", "replicas=29", "Over budget: you use 41 machines"),
         ("api -> db", "api -> hot", "`save` must be durable"),
-        ("hot -> db", "hot", "`load` must end at `db`"),
+        ("hot -> db", "hot", "`load` must reach `db`"),
         ("save = lb -> api", "save = api", "must start at a balancer"),
         ("save = lb -> api", "save = lb", "must pass through a service"),
         ("api -> db", "db -> api", "`save` goes from `lb` to `db`"),
@@ -117,8 +118,11 @@ fn the_capacity_check_names_each_kind_of_mistake() {
 #[test]
 fn a_sheet_can_be_written_in_many_ways() {
     let asynchronous = GOOD
-        .replace("[flows]", "jobs = queue replicas=2\n[flows]")
-        .replace("api -> db", "api > jobs > hot > db");
+        .replace(
+            "[flows]",
+            "jobs = queue replicas=2\nwriter = service replicas=2\n[flows]",
+        )
+        .replace("api -> db", "api > jobs > writer > hot > db");
     let extras = GOOD
         .replace(
             "[components]",
@@ -311,6 +315,7 @@ fn check_feed(threshold: &str, flows: &str) -> Report {
     let push = Flow {
         internal: true,
         volatile: true,
+        caused_by: Some("post".into()),
         deadline_s: Some(5.0),
         ..flow("push", 2000.0)
     };
@@ -344,8 +349,8 @@ fn the_threshold_sets_the_rates_of_pushes_and_pulls() {
     for (threshold, flows, expected) in [
         ("0", "pull = db", "`db` 40%, `q` 0%, `worker` 0%"),
         ("99", BOTH, "`db` 40%, `q` 0%, `worker` 0%"),
-        ("100", BOTH, "`api` 0%, `db` 20%, `q` 2%, `worker` 25%"),
-        ("99,999 followers", BOTH, "`db` 20%, `q` 2%, `worker` 25%"),
+        ("100", BOTH, "`api` 0%, `db` 20%, `q` 0%, `worker` 25%"),
+        ("99,999 followers", BOTH, "`db` 20%, `q` 0%, `worker` 25%"),
     ] {
         let report = check_feed(threshold, flows);
         assert_passes(&report, threshold);
@@ -367,4 +372,235 @@ fn the_threshold_sets_the_rates_of_pushes_and_pulls() {
     );
     assert_finds(&check_feed("1k", "push = worker -> feeds"), "needs a queue");
     assert_finds(&check_feed("-1", BOTH), "must be a number of followers");
+}
+
+#[test]
+fn a_queue_at_the_start_of_a_fan_out_carries_posts_and_not_inserts() {
+    for push in ["q -> worker -> feeds", "api -> q -> worker -> feeds"] {
+        let report = check_feed("100", &format!("push = {push}\npull = db"));
+        assert_uses(&report, "`api` 0%, `db` 20%, `q` 0%, `worker` 25%");
+    }
+
+    let report = check_feed("100", "push = worker -> feeds -> q\npull = db");
+    assert_uses(&report, "`q` 2%, `worker` 25%");
+}
+
+#[track_caller]
+fn assert_uses(report: &Report, utilization: &str) {
+    assert_passes(report, utilization);
+    let passed = report.passed.concat();
+    assert!(passed.contains(utilization), "{passed}");
+}
+
+/// Returns the good sheet with more components and another path for `load`, which more flows may follow.
+fn with_load(components: &str, flows: &str) -> String {
+    GOOD.replace("[flows]", &format!("{components}\n[flows]"))
+        .replace("lb -> api -> hot -> db", &format!("lb -> api -> {flows}"))
+}
+
+#[test]
+fn a_second_lookup_gets_every_request_and_not_just_the_misses() {
+    for path in [
+        "hot -> db -> users",
+        "users -> hot -> db",
+        "hot -> api -> db -> api -> users",
+    ] {
+        let sheet = with_load("users = cache replicas=2", path);
+        let expected = "`api` 69%, `hot` 7% (90% full), `db` 40% (75% full), `users` 20%";
+        assert_uses(&check(&sheet), expected);
+    }
+
+    let backward = with_load("", "db -> hot");
+    assert_finds(&check(&backward), "`load` has no store after `hot`");
+}
+
+#[test]
+fn a_side_effect_is_a_write_for_every_request_however_it_is_written() {
+    const PIPELINE: &str = "q = queue replicas=2\ncounter = service replicas=20";
+    for flows in [
+        "hot -> db -> q -> counter",
+        "hot -> db\nview = api -> q -> counter",
+        "hot -> db -> q\nview = q -> counter",
+    ] {
+        let sheet = with_load(PIPELINE, flows) + "[estimates]\nview_qps = 20k";
+        let report = check(&sheet);
+        assert_uses(&report, "`api` 69%");
+        assert_uses(&report, "`q` 40%, `counter` 50%");
+        assert_uses(&report, "with 28 of 40 machines");
+
+        let undersized = check(&sheet.replace("replicas=20", "replicas=2"));
+        assert_finds(&undersized, "`counter` gets 10,000 requests/s");
+    }
+
+    let waiting = with_load(PIPELINE, "q -> counter -> hot -> db");
+    assert_finds(&check(&waiting), "must reach `db` before any queue");
+}
+
+#[test]
+fn a_key_is_only_hot_in_the_lookup_of_its_own_data() {
+    let report = check_hot_key(&[
+        ("[flows]", "users = database shards=2 replicas=3\n[flows]"),
+        ("api -> hot", "api -> users -> hot"),
+    ]);
+    assert_finds(&report, "`load` has a p99 of 43 ms");
+    assert_eq!(report.findings.len(), 1, "{}", findings(&report));
+}
+
+#[test]
+fn the_stricter_rules_only_apply_to_a_workload_that_asks_for_them() {
+    let no_consumer = GOOD
+        .replace("[flows]", "q = queue replicas=2\n[flows]")
+        .replace("api -> db", "api -> q -> db");
+    let stacked = with_load("warm = cache replicas=2 hit=80%", "hot -> warm -> db");
+    let tight = GOOD.replace("hit=80%", "hit=55%");
+
+    #[rustfmt::skip]
+    let mistakes = [
+        (no_consumer, "line 12: Invalid path: `save` goes from `q` to `db`, but only a service"),
+        (stacked, "`load` has caches that serve 96% of its reads before `db`"),
+        (tight, "line 9: Failover: If a machine fails, `db` loses 1 of a shard's 2 replicas, and each one \
+            left gets 5,500 requests/s (2k writes / 2 shards + 9k reads / 2 machines), but the limit is 5,000."),
+    ];
+    let lenient = Workload {
+        strict: false,
+        ..notes()
+    };
+    for (sheet, expected) in mistakes {
+        assert_finds(&check(&sheet), expected);
+        assert_passes(&lenient.check(&sheet, Scope::All), &sheet);
+    }
+}
+
+#[test]
+fn a_cache_with_a_hit_ratio_is_not_a_store_under_the_stricter_rules() {
+    let sheet = GOOD
+        .replace("hot -> db", "hot")
+        .replace("api -> db", "api -> hot");
+    let mut workload = notes();
+    workload.flows[0].volatile = true;
+    workload.flows[0].stored.clear();
+    assert_finds(
+        &workload.check(&sheet, Scope::Architecture),
+        "`save` is only stored in `hot`",
+    );
+
+    workload.strict = false;
+    assert_passes(&workload.check(&sheet, Scope::Architecture), &sheet);
+}
+
+#[test]
+fn the_stricter_rules_allow_their_exact_limits() {
+    let stacked = with_load("warm = cache replicas=2 hit=75%", "hot -> warm -> db");
+    let full_after_a_loss = GOOD.replace("hit=80%", "hit=60%");
+    let tiers =
+        with_load("a = cdn hit=95%\nb = cdn hit=95%", "db").replace("load = ", "load = a -> b -> ");
+
+    let mut workload = notes();
+    workload.flows[1].p99_ms = 60.0;
+    for sheet in [stacked, full_after_a_loss, tiers] {
+        assert_passes(&workload.check(&sheet, Scope::All), &sheet);
+    }
+}
+
+#[test]
+fn a_failover_hides_its_load_until_the_estimates_are_right() {
+    let report = check(&GOOD.replace("hit=80%", "hit=55%").replace("2k", "9k"));
+    assert_finds(&report, "and the rest get too many requests.");
+    assert!(!findings(&report).contains("5,500"));
+}
+
+#[test]
+fn databases_can_have_a_budget_of_their_own() {
+    let check = |limit| {
+        let workload = Workload {
+            database_machines: Some(limit),
+            ..notes()
+        };
+        workload.check(GOOD, Scope::All)
+    };
+    assert_passes(&check(4), GOOD);
+    assert_finds(
+        &check(3),
+        "line 9: Over budget: you use 4 database machines",
+    );
+}
+
+#[test]
+fn a_blob_store_may_push_an_internal_write_to_a_cdn() {
+    let sheet = "[components]\nb = blob\nedge = cdn\n[flows]\nsave = b -> edge\nload = edge -> b";
+    let mut workload = notes();
+    workload.flows.iter_mut().for_each(|it| it.p99_ms = 200.0);
+    assert_finds(
+        &workload.check(sheet, Scope::Architecture),
+        "`save` can't use a cdn there",
+    );
+
+    workload.flows[0].internal = true;
+    assert_passes(&workload.check(sheet, Scope::Architecture), sheet);
+}
+
+/// Checks a design that survives the loss of a region, after replacing some of its text.
+fn check_regions(replacements: &[(&str, &str)]) -> Report {
+    let mut sheet = "\
+        [components]\n\
+        lb = balancer replicas=2 regions=2\napi = service replicas=18 regions=3\n\
+        db = database shards=3 replicas=3 regions=3 acks=2\nq = queue replicas=3 regions=3\n\
+        [flows]\nsave = lb -> api -> db -> q\nload = lb -> api -> db"
+        .to_string();
+    for (from, to) in replacements {
+        assert!(sheet.contains(from), "{from}");
+        sheet = sheet.replacen(from, to, 1);
+    }
+
+    let mut workload = Workload {
+        machines: 10_000,
+        survives_region_loss: true,
+        ..notes()
+    };
+    workload.flows[0].p99_ms = 150.0;
+    workload.check(&sheet, Scope::Architecture)
+}
+
+#[test]
+fn a_design_survives_a_region_with_spare_capacity_and_a_quorum() {
+    assert_passes(&check_regions(&[]), "three replicas");
+    let five = ("replicas=3 regions=3 acks=2", "replicas=5 regions=3 acks=3");
+    assert_passes(&check_regions(&[five]), "five replicas");
+
+    #[rustfmt::skip]
+    let mistakes = [
+        (" regions=2", "", "line 2: Failover: `lb` is in only one region"),
+        ("replicas=18", "replicas=16", "line 3: Failover: If a region fails, `api` loses 6 of its 16 replicas"),
+        (" acks=2", "", "line 4: Failover: If a region fails, `db` loses 1 of a shard's 3 replicas. With `acks=1`"),
+        ("acks=2", "acks=3", "Writes stop, because they wait for `acks=3`"),
+        ("shards=3 replicas=3", "shards=3 replicas=4", "`acks` must be over 2 to keep every write, but at most 2"),
+        ("db -> q", "q -> api -> db", "line 5: Failover: If a region fails, `q` loses 1 of its 3 replicas. With `acks=1`"),
+        ("queue", "queue acks=2", "`save` has a p99 of 176 ms"),
+        ("acks=2", "acks=4", "line 4: Syntax error: `acks=4` needs at least 4 replicas"),
+        ("regions=2", "regions=3", "line 2: Syntax error: `regions=3` needs at least 3 replicas"),
+        ("regions=2", "acks=2", "only a database or a queue has `acks`"),
+    ];
+    for (from, to, expected) in mistakes {
+        assert_finds(&check_regions(&[(from, to)]), expected);
+    }
+}
+
+#[test]
+fn no_number_of_replicas_or_acks_makes_two_regions_enough() {
+    for replicas in 2..=12 {
+        for acks in 1..=replicas {
+            let db = format!("shards=50 replicas={replicas} regions=2 acks={acks}");
+            let report = check_regions(&[("shards=3 replicas=3 regions=3 acks=2", &db)]);
+            assert_finds(
+                &report,
+                "With two regions, more replicas can't change that.",
+            );
+        }
+    }
+}
+
+#[test]
+fn a_write_that_waits_for_every_replica_stops_when_one_fails() {
+    let sheet = GOOD.replace("shards=2 replicas=2", "shards=2 replicas=2 acks=2");
+    assert_finds(&check(&sheet), "which leaves 1. Writes stop");
 }

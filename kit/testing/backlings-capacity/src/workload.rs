@@ -6,13 +6,7 @@ use crate::units::{self, Measure};
 
 /// The instructions in a blank capacity sheet. `{table}` stands for the component types.
 const COMPONENT_HELP: &str = "\
-# One line per component, with any name you like. For example:
-#
-#   lb  = balancer replicas=2
-#   api = service replicas=10
-#   hot = cache shards=2 replicas=2 hit=80%
-#   db  = database shards=4 replicas=3
-#
+# One line per component, such as: hot = cache shards=2 replicas=2 hit=80%
 # The limits are per machine, and they are made up for practice:
 #
 {table}#
@@ -23,10 +17,17 @@ const COMPONENT_HELP: &str = "\
 # - A cdn with `hit` (up to 95%) can have a second cdn behind it.
 ";
 
+const STRICT_HELP: &str = "\
+# - Caches in a row may serve up to 95% together, and not each.
+# - If a component loses one machine, the others must stay within 100%.
+# - Only a service takes work from a queue, at its usual request rate.
+";
+
 /// The rules for a path are left to the check, which explains any that is broken.
 const FLOW_HELP: &str = "\
 # The path of each flow, such as: client -> lb -> api -> hot -> db
-# Latencies add up, but a write returns once it reaches a queue.
+# After its store, a read may go on to a second lookup or to a queue.
+# Latencies add up until the first queue.
 # Volatile data may be stored in a cache without `hit`.
 # An internal read may start with the service that sends it, at no cost.
 ";
@@ -39,6 +40,14 @@ pub struct Workload {
     pub availability: f64,
     /// The largest number of machines that a design may use.
     pub machines: u32,
+    /// The largest number of those machines that may belong to databases.
+    pub database_machines: Option<u32>,
+    /// Whether every component has to survive the loss of one machine, only a service may take work
+    /// from a queue, a cache with a hit ratio can't be a store, and the caches of one lookup may serve
+    /// at most 95% together.
+    pub strict: bool,
+    /// Whether the design has to survive the loss of a region without losing an acknowledged write.
+    pub survives_region_loss: bool,
     /// The types of requests.
     pub flows: Vec<Flow>,
     /// The two flows whose rates depend on a threshold of followers.
@@ -74,6 +83,8 @@ pub struct Flow {
     pub data: Data,
     /// Whether an internal write is work in its own right, so that it has to pass through a service.
     pub needs_service: bool,
+    /// The write flow that causes this internal write, with one message for each of its requests.
+    pub caused_by: Option<String>,
     /// Whether a write has to be stored before it is acknowledged, so that no queue can come first.
     pub synchronous: bool,
     /// How soon a write has to reach its store, in seconds.
@@ -202,7 +213,10 @@ impl Workload {
             .iter()
             .map(|row| format!("#   {row}\n"))
             .collect();
-        let help = COMPONENT_HELP.replace("{table}", &table);
+        let mut help = COMPONENT_HELP.replace("{table}", &table);
+        if self.strict {
+            help += STRICT_HELP;
+        }
         sheet += &format!("\n[components]\n{help}\n\n[flows]\n{FLOW_HELP}");
         for flow in &self.flows {
             sheet += &format!("\n# {}\n{} = \n", flow.summary(), flow.name);

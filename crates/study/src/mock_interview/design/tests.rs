@@ -61,7 +61,8 @@ fn official_material_is_valid() {
 }
 
 /// The sheets are model-labelled. Except for those of `payments`, `notifications`, `autocomplete`
-/// and `ticket_sales`, they were written without sight of the checker.
+/// and `ticket_sales`, they were written without sight of the checker, and then given the consumers
+/// and hit ratios that the strict rules require.
 #[test]
 fn sound_sheets_pass_and_unsound_sheets_fail() {
     let sheets = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/capacity_sheets");
@@ -138,24 +139,25 @@ fn a_cdn_may_forward_a_private_read_but_not_cache_it() {
     }
 }
 
-/// Each variant is a model answer with some text replaced. All of them passed in 0.17.0.
+/// Each variant is a model answer with some text replaced.
 #[test]
 fn sound_variants_of_the_model_answers_pass() {
-    const ARCHIVE: &str = "stream = queue replicas=2\narchive = blob\n[flows]";
+    const ARCHIVE: &str =
+        "stream = queue replicas=2\narchiver = service replicas=5\narchive = blob\n[flows]";
     #[rustfmt::skip]
     let variants: [(&str, &[(&str, &str)]); 14] = [
         ("autocomplete", &[("snapshots -> prefixes", "prefixes")]),
-        ("autocomplete", &[("searches -> stream_job -> archive", "searches -> archive")]),
         ("google_drive", &[("[flows]", "edge = cdn hit=50%\n[flows]"), ("download = ", "download = edge -> ")]),
         ("instagram", &[("upload = images", "upload = images -> events -> api")]),
-        ("instagram", &[("likes -> events", "events -> likes")]),
+        ("instagram", &[("[flows]", "counters = service replicas=20\n[flows]"), ("likes -> events", "events -> counters -> likes")]),
         ("notifications", &[("scheduler -> log -> bulk -> bulk_workers", "bulk -> bulk_workers -> log")]),
         ("payments", &[("ledger = workers -> db", "ledger = db")]),
-        ("payments", &[("[flows]", ARCHIVE), ("webhook = lb -> api -> db", "webhook = lb -> api -> stream -> archive")]),
-        ("payments", &[("[flows]", ARCHIVE), ("pay = lb -> api -> db", "pay = lb -> api -> db -> stream -> archive")]),
+        ("payments", &[("[flows]", ARCHIVE), ("webhook = lb -> api -> db", "webhook = lb -> api -> stream -> archiver -> archive")]),
+        ("payments", &[("[flows]", ARCHIVE), ("pay = lb -> api -> db", "pay = lb -> api -> db -> stream -> archiver -> archive")]),
         ("rate_limiter", &[("usage_db = database shards=6 replicas=3", "usage_db = blob")]),
         ("twitter_feed", &[("posts -> new_posts", "posts")]),
-        ("uber", &[("[flows]", ARCHIVE), ("-> trips", "-> trips -> stream -> archive"), ("shards=60", "shards=4")]),
+        ("twitter_feed", &[("fan_out = ", "fan_out = new_posts -> ")]),
+        ("uber", &[("[flows]", ARCHIVE), ("-> trips", "-> trips -> stream -> archiver -> archive"), ("shards=60", "shards=4")]),
         ("url_shortener", &[("[flows]", "edge = cdn hit=90%\n[flows]"), ("redirect = ", "redirect = edge -> ")]),
         ("web_crawler", &[("seen = parsers -> ", "seen = "), ("schedule = parsers -> ", "schedule = ")]),
     ];
@@ -176,7 +178,10 @@ fn shortcuts_in_the_official_designs_fail() {
         ("payments", "webhook = lb -> api -> db", "webhook = b", "can't use a blob store"),
         ("payments", "ledger = workers -> db", "ledger = q -> b", "can only archive"),
         ("payments", "pay = lb -> api -> db", "pay = lb -> api -> q -> db", "before it is acknowledged"),
+        ("rate_limiter", "usage_log -> aggregator", "usage_log", "only a service takes work"),
         ("twitter_feed", "workers -> timelines", "timelines", "must pass through one"),
+        ("uber", "cache shards=80", "database shards=720", "database machines"),
+        ("whatsapp", "shards=64 replicas=3", "shards=64 replicas=2", "If a machine fails"),
         ("web_crawler", "fetch = fetchers -> ", "fetch = ", "must pass through one"),
     ];
     for (design, from, to, expected) in shortcuts {

@@ -13,6 +13,9 @@ use super::{Report, SHEET};
 pub struct Workload {
     availability: f64,
     machines: u32,
+    database_machines: Option<u32>,
+    #[serde(default)]
+    strict: bool,
     #[serde(rename = "flow")]
     flows: Vec<Flow>,
 }
@@ -42,6 +45,7 @@ struct Flow {
     data: Data,
     #[serde(default)]
     needs_service: bool,
+    caused_by: Option<String>,
     #[serde(default)]
     synchronous: bool,
     #[serde(default)]
@@ -90,6 +94,7 @@ impl Flow {
                 Data::Records => model::Data::Records,
             },
             needs_service: self.needs_service,
+            caused_by: self.caused_by.clone(),
             synchronous: self.synchronous,
             estimate: measures.collect(),
             ..model::Flow::default()
@@ -102,6 +107,8 @@ impl Workload {
         model::Workload {
             availability: self.availability,
             machines: self.machines,
+            database_machines: self.database_machines,
+            strict: self.strict,
             flows: self.flows.iter().map(Flow::model).collect(),
             ..model::Workload::default()
         }
@@ -157,6 +164,15 @@ impl Workload {
             return Some("`reads` must be the name of a write flow");
         }
 
+        let is_internal_write = flow.internal && flow.reads.is_none();
+        if let Some(cause) = &flow.caused_by
+            && !(is_internal_write && is_write_flow(cause))
+        {
+            return Some(
+                "`caused_by` is for an internal write, and must be the name of a write flow",
+            );
+        }
+
         if flow.private && flow.reads.is_none() {
             return Some("`private` needs `reads`, because only a read can be cached");
         }
@@ -184,8 +200,12 @@ impl Workload {
     }
 
     fn limits(&self) -> String {
+        let databases = match self.database_machines {
+            Some(limit) => format!(" ({limit} in databases)"),
+            None => String::new(),
+        };
         format!(
-            "Every flow must be {}% available, and you can use up to {} machines.",
+            "Every flow must be {}% available, and you can use up to {} machines{databases}.",
             (self.availability * 1e7).round() / 1e5,
             self.machines
         )

@@ -1,0 +1,1 @@
+same_as!(design_url_shortener);
