@@ -183,7 +183,7 @@ fn the_panel_has_the_roadmaps_total_and_no_row_that_reports_nothing() {
 #[test]
 fn a_terminal_gets_the_map_and_the_names_of_the_unfinished_exercises() {
     let mut learner = Learner::new("junior", &[Rust]);
-    let names = ["sql_self_joins", "sql_ranking", "bash_access_logs"];
+    let names = ["sql_self_joins", "sql_ranking"];
     let Context { store, course, .. } = &mut learner.context;
     for name in names {
         let exercise = course.exercise(name).unwrap();

@@ -1,6 +1,6 @@
 //! Puts the learner's agenda into words.
 
-use backlings_base::text::{self, count, minutes};
+use backlings_base::text::{count, minutes};
 use backlings_course::standard_names;
 use backlings_study::agenda::{Agenda, MockChoice, Work};
 use backlings_study::reviews::DAILY_MINUTES;
@@ -34,22 +34,8 @@ pub fn due(agenda: &Agenda) -> Option<String> {
 
 /// Names an unfinished exercise, as in "lru_cache (2/4 parts)".
 pub fn unfinished(exercise: &Unfinished) -> String {
-    with_state(
-        standard_names::label(&exercise.name, &exercise.title),
-        exercise,
-    )
-}
+    let label = standard_names::label(&exercise.name, &exercise.title);
 
-/// Like [`unfinished`], but leaves out a title that would take more than `width` columns in all.
-pub fn unfinished_within(exercise: &Unfinished, width: usize) -> String {
-    let whole = unfinished(exercise);
-    if text::width(&whole) <= width {
-        return whole;
-    }
-    with_state(exercise.name.clone(), exercise)
-}
-
-fn with_state(label: String, exercise: &Unfinished) -> String {
     let mut notes = Vec::new();
     if exercise.is_waiting {
         notes.push("waiting for its check".into());

@@ -4,8 +4,6 @@ use std::ops::Range;
 
 use backlings_base::text;
 
-use crate::style::Style;
-
 /// How much some lines matter, from most to least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Priority {
@@ -78,12 +76,6 @@ impl Layout {
         self.add(Priority::Low, vec![String::new()]);
     }
 
-    /// Returns the number of rows that have at least this priority.
-    pub fn height(&self, priority: Priority) -> usize {
-        let groups = self.groups.iter().filter(|group| group.rank <= priority);
-        groups.map(|group| group.rows.len()).sum()
-    }
-
     /// Returns the groups that fit in `rows`. Among those of equal priority, the upper ones come first.
     pub fn fit(mut self, rows: usize) -> Vec<String> {
         self.groups.sort_by_key(|group| group.rank);
@@ -117,38 +109,6 @@ pub fn list_within_with(
     fitting.unwrap_or_else(|| list(items.len().min(1)))
 }
 
-/// Lists the items in at most `rows` lines of `width` columns, each on its own line as long as that
-/// leaves one for every item. The last line counts those that don't fit.
-pub fn list_in_rows(mut items: &[String], width: usize, rows: usize, style: &Style) -> Vec<String> {
-    let mut lines = Vec::new();
-    while !items.is_empty() {
-        let rows_left = rows.saturating_sub(lines.len());
-        if rows_left <= 1 {
-            lines.push(last_row(items, width, style));
-            break;
-        }
-
-        let fits = |count: &usize| text::width(&items[..*count].join(", ")) <= width;
-        let most = (items.len() + 1).saturating_sub(rows_left);
-        let (line, rest) = items.split_at((1..=most).rfind(fits).unwrap_or(1));
-        lines.push(line.join(", "));
-        items = rest;
-    }
-    lines
-}
-
-/// Like [`list_within`], but a first item that is too long is cut, so that the count stays.
-fn last_row(items: &[String], width: usize, style: &Style) -> String {
-    let list = list_within(items, ", ", width);
-    if text::width(&list) <= width {
-        return list;
-    }
-
-    let ending = &list[items[0].len()..];
-    let room = width.saturating_sub(text::width(ending));
-    format!("{}{ending}", style.cut(&items[0], room))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -167,17 +127,6 @@ mod tests {
         assert_eq!(fit(2), "low required");
         assert_eq!(fit(3), "high high required");
         assert_eq!(fit(4), "low high high required");
-    }
-
-    #[test]
-    fn items_only_share_a_row_if_there_are_too_few() {
-        let items = ["one", "two", "three", "the_fourth_one"].map(String::from);
-        let list = |width, rows| list_in_rows(&items, width, rows, &Style::plain());
-        assert_eq!(list(15, 9), items);
-        assert_eq!(list(15, 3), ["one, two", "three", "the_fourth_one"]);
-        assert_eq!(list(15, 2), ["one, two, three", "the_fourth_one"]);
-        assert_eq!(list(15, 0), ["one and 3 more"]);
-        assert_eq!(list(13, 1), ["o… and 3 more"]);
     }
 
     #[test]

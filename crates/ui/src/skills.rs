@@ -6,7 +6,7 @@ use backlings_study::skills::{Action, Counts, Next, Outcome, Skills};
 
 use super::style::{Mark, Style};
 
-/// Returns one or two lines: how many skills are met, and which one is closest. Its next step is only
+/// Says how many skills are met, and which one is closest. Its next step is only
 /// named if the roadmap won't lead there. Once all skills are met, it says what the learner didn't solve
 /// alone instead.
 pub fn summary(skills: &Skills, columns: usize, style: &Style) -> Vec<String> {
@@ -28,21 +28,7 @@ pub fn summary(skills: &Skills, columns: usize, style: &Style) -> Vec<String> {
     }
 
     let separator = format!(" {} ", style.mark(Mark::Dot));
-    // The first line takes as many parts as fit, and at least one.
-    let mut split = parts.len();
-    while split > 1 && text::width(&parts[..split].join(&separator)) > columns {
-        split -= 1;
-    }
-    let (first_line, overflow) = parts.split_at(split);
-
-    let mut lines = vec![first_line.join(&separator)];
-    if !overflow.is_empty() {
-        lines.push(format!("  {}", overflow.join(&separator)));
-    }
-    lines
-        .iter()
-        .map(|line| style.cut(line, columns).into_owned())
-        .collect()
+    text::wrap(&parts.join(&separator), columns, "", "  ")
 }
 
 /// Names the next step in a few words.

@@ -275,7 +275,7 @@ fn watch_mode_forgives_a_break_and_ends_the_week_in_a_small_panel() {
     };
     fits(&[
         "Welcome back",
-        "week 1 of 2",
+        "Week 1 of 2",
         "Unfinished: outside",
         "Move your schedule",
         "1 review",

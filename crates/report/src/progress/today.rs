@@ -5,7 +5,7 @@ use backlings_base::text::{self, count, minutes};
 use backlings_course::standard_names;
 use backlings_study::agenda::{Agenda, Focus};
 use backlings_study::recap::Recap;
-use backlings_ui::layout::{Layout, Priority, list_in_rows, list_within, list_within_with};
+use backlings_ui::layout::{Layout, Priority, list_within, list_within_with};
 use backlings_ui::week::View;
 use backlings_ui::{Style, Tone, agenda as words, invocation, recap, skills};
 
@@ -22,15 +22,8 @@ const FAR_BEHIND_MINUTES: u32 = 8 * 60;
 /// The priorities of the weak subjects.
 const SUBJECTS: [Priority; 3] = [Priority::Required, Priority::Medium, Priority::Low];
 
-/// Renders as much as fits in `rows`. The unfinished exercises get the rows that nothing as important
-/// needs, and the `statistics` come last.
+/// Renders as much as fits in `rows`. The `statistics` come last.
 pub(super) fn lines(progress: &Progress<'_>, statistics: &str, rows: usize) -> Vec<String> {
-    let used_rows = layout(progress, statistics, 1).height(Priority::High);
-    let unfinished_rows = 1 + rows.saturating_sub(used_rows);
-    layout(progress, statistics, unfinished_rows).fit(rows)
-}
-
-fn layout(progress: &Progress<'_>, statistics: &str, unfinished_rows: usize) -> Layout {
     let agenda = &progress.agenda;
     let Page { width, style, .. } = Page::new();
     let mut today = Today {
@@ -43,7 +36,7 @@ fn layout(progress: &Progress<'_>, statistics: &str, unfinished_rows: usize) -> 
     // The week's chapters would reveal the pattern of the interview's problem.
     if progress.is_interviewing {
         today.add_current(progress);
-        return today.layout;
+        return today.layout.fit(rows);
     }
 
     let view = View::of(agenda, &style);
@@ -63,7 +56,7 @@ fn layout(progress: &Progress<'_>, statistics: &str, unfinished_rows: usize) -> 
     }
 
     today.add_reviews(agenda);
-    today.add_unfinished(agenda, unfinished_rows);
+    today.add_unfinished(agenda);
     if !view.untouched.is_empty() {
         let names = list_within(&view.untouched, ", ", today.room());
         today.add_line(Priority::High, "Not started", &names);
@@ -78,7 +71,7 @@ fn layout(progress: &Progress<'_>, statistics: &str, unfinished_rows: usize) -> 
         let summary = skills::summary(skills, width, &style);
         today.layout.add(Priority::Medium, summary);
     }
-    today.layout
+    today.layout.fit(rows)
 }
 
 /// Returns whether the current exercise is pending, although no other row names it.
@@ -202,18 +195,12 @@ impl Today {
         }
     }
 
-    fn add_unfinished(&mut self, agenda: &Agenda, rows: usize) {
-        // If they have to share rows, more names are worth more than their titles.
-        let has_own_rows = agenda.unfinished.len() <= rows;
-        let width = if has_own_rows { self.room() } else { 0 };
-
-        let name = |exercise| words::unfinished_within(exercise, width);
-        let names: Vec<_> = agenda.unfinished.iter().map(name).collect();
-        let lines = list_in_rows(&names, self.room(), rows, &self.style);
-
-        for (index, line) in lines.iter().enumerate() {
-            let label = if index == 0 { "Unfinished" } else { "" };
-            self.add_line(Priority::Required, label, line);
+    fn add_unfinished(&mut self, agenda: &Agenda) {
+        let names: Vec<_> = agenda.unfinished.iter().map(words::unfinished).collect();
+        if !names.is_empty() {
+            // This much text wraps to two rows.
+            let names = list_within(&names, ", ", self.room() * 3 / 2);
+            self.add(Priority::Required, "Unfinished", &names);
         }
     }
 

@@ -1,10 +1,11 @@
 //! Skips an exercise, or stops skipping it.
 
+use backlings_study::Sequence;
 use backlings_study::labs::require_server;
 use backlings_workspace::planning;
 
 use super::EffectRunner;
-use crate::session::{Event, Notice, Outcome, Reload};
+use crate::session::{Event, Notice, Outcome, Purpose, Reload};
 
 impl EffectRunner {
     pub(super) fn toggle_skip(&mut self, name: String) -> anyhow::Result<Vec<Event>> {
@@ -28,7 +29,12 @@ impl EffectRunner {
         };
         planning::set_skipped(&self.workspace, course, &mut self.store, &[name], skip)?;
 
-        self.events_after_reload = vec![Event::Outcome(Outcome::undoable(result))];
+        let mut events = vec![Event::Outcome(Outcome::undoable(result))];
+        let is_finished = Sequence::of(course, self.progress()).next(None).is_none();
+        if is_finished {
+            events.extend(self.load_agenda(Purpose::Show));
+        }
+        self.events_after_reload = events;
         Ok(vec![Event::Outdated(Reload::Place)])
     }
 }

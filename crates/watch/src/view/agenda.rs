@@ -13,9 +13,6 @@ use crate::session::{AgendaPanel, Session};
 /// In a wider list, the minutes would be too far from their titles.
 const MAX_WIDTH: usize = 100;
 
-/// The description of the key that moves the schedule.
-pub(super) const RESUME: &str = "Move your schedule to continue from today";
-
 /// Returns at most `rows` lines, so that the agenda never crowds out the verdict.
 pub(super) fn lines(session: &Session, rows: usize) -> Vec<String> {
     let Some(agenda) = &session.agenda else {
@@ -132,6 +129,7 @@ impl Entry {
 }
 
 fn entries(session: &Session, agenda: &Agenda) -> [Entry; 7] {
+    let is_behind = agenda.minutes_behind().is_some();
     [
         Entry {
             action: Action::GoTo,
@@ -140,7 +138,7 @@ fn entries(session: &Session, agenda: &Agenda) -> [Entry; 7] {
         },
         Entry {
             action: Action::ResumeSchedule,
-            text: agenda.minutes_behind().map(|_| RESUME.to_string()),
+            text: is_behind.then(|| "Move your schedule to continue from today".into()),
             is_due: agenda.is_behind_after_break(),
         },
         Entry {
@@ -200,7 +198,7 @@ fn plan_task(task: &NextTask, agenda: &Agenda) -> String {
 }
 
 /// Describes today's reviews or, without any, when the next one is due.
-pub(super) fn review(agenda: &Agenda) -> Option<String> {
+fn review(agenda: &Agenda) -> Option<String> {
     let Some(review) = agenda.review() else {
         if agenda.reviews_due > 0 {
             return Some("No reviews for today".into());
@@ -227,7 +225,7 @@ fn flashcards(due: usize) -> String {
     }
 }
 
-/// Says what is due. The key bar has the key for the rest.
+/// Says in one sentence what is due.
 fn brief(session: &Session, agenda: &Agenda) -> Vec<String> {
     let sign = format!("{} ", session.style.sign(Mark::Bullet));
     words::due(agenda).map_or_else(Vec::new, |it| {

@@ -1,11 +1,10 @@
 //! Renders the welcome after a break, and the end of a week or of the roadmap.
 
 use backlings_base::text;
-use backlings_study::agenda::{Agenda, Focus};
-use backlings_ui::layout::{Layout, Priority, list_within};
-use backlings_ui::{Mark, Tone, agenda as words, markdown, output, recap};
+use backlings_study::agenda::Focus;
+use backlings_ui::layout::{Layout, Priority};
+use backlings_ui::{Tone, agenda as words, markdown, output, recap};
 
-use crate::keybindings::{Action, key_name};
 use crate::session::{Session, Summary};
 
 /// Renders the summary in about `rows` lines, if one is on screen.
@@ -16,10 +15,11 @@ pub(super) fn screen(session: &Session, rows: usize) -> Option<Vec<String>> {
 
     let layout = match (session.shown_summary(), &agenda.focus) {
         (Some(Summary::WelcomeBack { days_away }), _) => {
-            let mut layout = where_you_stopped(session, agenda, *days_away, width);
-            layout.gap();
-            add_keys(&mut layout, session, agenda);
-            layout
+            let welcome = words::welcome_back(*days_away) + " Press Enter to continue.";
+            let mut lines = text::fold_hanging(&style.paint(Tone::Info, welcome), width);
+            let rows = rows.saturating_sub(lines.len());
+            lines.extend(super::agenda::requested(session, agenda, rows));
+            return Some(lines);
         }
         (Some(Summary::WeekEnded(ended)), _) => {
             let mut layout = recap::layout(ended, agenda, width, style);
@@ -49,7 +49,12 @@ pub(super) fn transcript(session: &Session) -> Vec<String> {
 
     let width = output::page();
     let mut layout = match summary {
-        Summary::WelcomeBack { days_away } => where_you_stopped(session, agenda, *days_away, width),
+        Summary::WelcomeBack { days_away } => {
+            let mut layout = Layout::default();
+            let welcome = output::paragraph(&words::welcome_back(*days_away));
+            layout.add(Priority::Required, welcome);
+            layout
+        }
         Summary::WeekEnded(ended) => recap::layout(ended, agenda, width, &session.style),
     };
     if agenda.is_behind_after_break() {
@@ -57,85 +62,4 @@ pub(super) fn transcript(session: &Session) -> Vec<String> {
     }
     layout.gap();
     layout.fit(usize::MAX)
-}
-
-/// Lays out the greeting for a learner who returns after a break.
-fn where_you_stopped(session: &Session, agenda: &Agenda, days_away: usize, width: usize) -> Layout {
-    let style = &session.style;
-    let one_line = |line: String| vec![style.cut(&line, width).into_owned()];
-
-    let mut layout = Layout::default();
-    let welcome = style.paint(Tone::Strong, words::welcome_back(days_away));
-    layout.add(Priority::Required, text::fold_hanging(&welcome, width));
-
-    if let Focus::Week(week) = &agenda.focus
-        && let Some(number) = week.number
-    {
-        let place = format!(
-            "You stopped in week {number} of {}: {}",
-            week.total, week.theme
-        );
-        layout.add(Priority::High, one_line(place));
-    }
-
-    let item = session.item();
-    let progress = agenda.unfinished.iter().find(|it| it.name == item.name);
-    let name = match progress {
-        Some(started) => format!("{} ({})", item.name, started.state()),
-        None => item.name.clone(),
-    };
-    let sign = style.sign(Mark::Current);
-    layout.add(
-        Priority::Required,
-        one_line(format!("{sign} {name}: {}", item.title)),
-    );
-
-    let other_unfinished: Vec<String> = agenda
-        .unfinished
-        .iter()
-        .filter(|other| other.name != item.name)
-        .map(words::unfinished)
-        .collect();
-    if !other_unfinished.is_empty() {
-        let prefix = format!("{} Unfinished: ", style.sign(Mark::Started));
-        let names = list_within(
-            &other_unfinished,
-            ", ",
-            width.saturating_sub(text::width(&prefix)),
-        );
-        layout.add(Priority::Medium, one_line(prefix + &names));
-    }
-    layout
-}
-
-/// Adds the keys that the welcome screen offers.
-fn add_keys(layout: &mut Layout, session: &Session, agenda: &Agenda) {
-    let mut add = |priority, action, label: &str| {
-        let key = session.style.strong(Tone::Info, key_name(action));
-        let prefix = format!("  {}  ", text::pad(&key, "Enter".len()));
-        let indent = " ".repeat(text::width(&prefix));
-        layout.add(
-            priority,
-            text::wrap(label, session.size.width, &prefix, &indent),
-        );
-    };
-
-    add(
-        Priority::Required,
-        Action::Continue,
-        "Continue where you stopped",
-    );
-    if agenda.minutes_behind().is_some() {
-        add(
-            Priority::Required,
-            Action::ResumeSchedule,
-            super::agenda::RESUME,
-        );
-    }
-    if agenda.review().is_some()
-        && let Some(reviews) = super::agenda::review(agenda)
-    {
-        add(Priority::High, Action::Review, &reviews);
-    }
-    add(Priority::Medium, Action::Agenda, "See your next steps");
 }
