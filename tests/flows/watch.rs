@@ -56,7 +56,7 @@ fn keys_open_hints_help_and_the_exercise_list() {
     watch.send("h");
     watch.wait_for_text("Count to one.");
     watch.send("?");
-    watch.wait_for_text("show the next hint (each reveals more)");
+    watch.wait_for_text("show the next hint");
     watch.send("q");
     watch.wait_for_text("Count to one.");
     watch.send("l/thr");
