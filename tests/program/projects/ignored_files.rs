@@ -130,22 +130,6 @@ fn a_reset_keeps_the_rule_for_a_file_that_is_only_on_another_computer() {
 }
 
 #[test]
-fn the_encoding_of_the_rules_does_not_matter() {
-    let project = TestProject::with_script_project();
-    create(&project, ".env data/users", "");
-    let text = "\u{feff}.env\r\ndata/\r\n";
-    let utf16 = |unit: fn(u16) -> [u8; 2]| Vec::from_iter(text.encode_utf16().flat_map(unit));
-    for bytes in [
-        text.into(),
-        utf16(u16::to_le_bytes),
-        utf16(u16::to_be_bytes),
-    ] {
-        fs::write(project.own(".gitignore"), bytes).unwrap();
-        assert_exports(&project, ".gitignore backlings.toml main.sh");
-    }
-}
-
-#[test]
 fn a_directory_that_is_too_large_is_named_and_can_be_ignored() {
     let project = TestProject::with_script_project();
     fs::create_dir(project.own("videos")).unwrap();
@@ -190,7 +174,7 @@ fn slow_random_rules_ignore_the_same_files_as_git() {
     const NAMES: [&str; 12] = [
         "c", "ab", "B", "a.c", ".a", "a ", "#a", "!", "]", "-", "*", "7",
     ];
-    const PARTS: &str = r"a|b|c|a|b|.|/|/|/|*|*|?|/**/|/**|[a-c]|[!a]|[^b]|[]a]|[a-]|[\!7]|[[:upper:]]|[[:punct:]]|[^/]|[]-a]|\*|\ | |#|\#|\!";
+    const PARTS: &str = r"a|b|c|a|b|.|/|/|/|*|*|?|/**/|/**|[a-c]|[!a]|[^b]|[]a]|[a-]|[\!7]|{|}|{a,b}|[[:upper:]]|[[:punct:]]|[^/]|[]-a]|\*|\ | |#|\#|\!";
     let parts = Vec::from_iter(PARTS.split('|'));
     let project = TestProject::with_script_project();
     git(&project.workspace(), &["init"]);

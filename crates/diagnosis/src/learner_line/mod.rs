@@ -11,6 +11,7 @@ mod sql;
 mod terraform;
 mod warnings;
 mod yaml;
+mod yaml_tree;
 
 pub use relocate::relocate_failure;
 pub use warnings::{is_suspicious_warning, is_unused_function};

@@ -6,15 +6,18 @@ use backlings_course::File;
 use backlings_judge::Frame;
 use backlings_judge::markers;
 
-/// No answer is longer, and the limit keeps a huge file from slowing down a save.
+/// No answer is longer, and the limits keep a huge file from slowing down a save.
 const MAX_LINES: usize = 5_000;
 const MAX_LINE_CHARS: usize = 500;
+const MAX_PARSED_BYTES: usize = 32 << 10;
 /// How many of a message's values are looked up.
 pub(super) const MAX_TERMS: usize = 16;
 
 /// One of the learner's files.
 pub(super) struct Text {
     pub name: String,
+    /// The start of the file, for a parser.
+    pub source: String,
     lines: Vec<String>,
 }
 
@@ -31,6 +34,7 @@ impl Text {
         let lines = text.lines().take(MAX_LINES);
         Self {
             name: file.name.clone(),
+            source: text[..text.floor_char_boundary(MAX_PARSED_BYTES)].replace("\r\n", "\n"),
             lines: lines
                 .map(|line| format!("{line:.MAX_LINE_CHARS$}"))
                 .collect(),
@@ -65,15 +69,18 @@ impl Line<'_> {
         }
     }
 
-    /// Returns whether `term` appears in the line, and not just as a part of a longer name.
+    /// Returns whether `term` appears in the line, before any comment.
     pub fn has(self, term: &str) -> bool {
-        let is_in_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
-        let code = self.text.split(" # ").next().unwrap_or_default();
-        code.match_indices(term).any(|(start, _)| {
-            !code[..start].ends_with(is_in_name)
-                && !code[start + term.len()..].starts_with(is_in_name)
-        })
+        has_term(self.text.split(" # ").next().unwrap_or_default(), term)
     }
+}
+
+/// Returns whether `term` appears in `text`, and not just as a part of a longer name.
+pub(super) fn has_term(text: &str, term: &str) -> bool {
+    let is_in_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
+    text.match_indices(term).any(|(start, _)| {
+        !text[..start].ends_with(is_in_name) && !text[start + term.len()..].starts_with(is_in_name)
+    })
 }
 
 pub(super) fn leading_number(text: &str) -> Option<usize> {

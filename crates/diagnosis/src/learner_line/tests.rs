@@ -106,6 +106,40 @@ jobs:
 }
 
 #[test]
+fn a_path_is_followed_into_flow_collections_and_not_into_strings() {
+    let compose = "\
+notes: |
+  web:
+    image: a
+web: {
+  image: b,
+  ports: [
+    80,
+    eighty ] }
+";
+    check(
+        "compose.yaml",
+        compose,
+        &[(5, "web.image: not found"), (8, "web.ports[1]: invalid")],
+    );
+}
+
+#[test]
+fn deep_nesting_does_not_overflow_the_stack() {
+    for (name, start, open, close) in [
+        ("a.yaml", "a: ", "[", "]"),
+        ("a.yaml", "", "- ", ""),
+        ("a.tf", "a = ", "(", ")"),
+        ("a.tf", "a = ", "\"${", "}\""),
+        ("a.tf", "a = ", "{ b = f(", ") }"),
+        ("a.tf", "", "a {\n", "}\n"),
+    ] {
+        let source = format!("{start}{}1{}", open.repeat(2000), close.repeat(2000));
+        check(name, &source, &[(0, "x.y: invalid")]);
+    }
+}
+
+#[test]
 fn a_prometheus_rule_is_found_by_its_number() {
     let rules = "\
 groups:
@@ -150,6 +184,24 @@ output "id" {}
             (11, "main.tf: output.id is declared twice"),
             (5, "main.tf, line 5: invalid expression"),
         ],
+    );
+}
+
+#[test]
+fn a_bracket_in_a_terraform_string_is_only_text() {
+    let module = r#"resource "a" "one" {
+  script = <<-END
+}
+resource "a" "two" {
+  END
+  size = "(" # {
+}
+resource "a" "two" { size = 1 }
+"#;
+    check(
+        "main.tf",
+        module,
+        &[(6, "a.one: `size` is invalid"), (8, "a.two: it is invalid")],
     );
 }
 

@@ -1,34 +1,20 @@
 //! Finds the line of a path such as `spec.ports[0].name` in a YAML file.
-//!
-//! The parsed values have no positions, so this follows the indentation. A path into a flow
-//! collection or an alias ends at the line where that starts.
 
 use backlings_base::iter::only;
 use backlings_base::text::has_word;
 use backlings_judge::markers::{self, INVALID_OBJECT, KIND_VERSION, UNKNOWN_KIND};
 
 use super::has_extension;
-use super::search::{Line, MAX_TERMS, Text, leading_number, quoted_terms};
+use super::search::{Line, MAX_TERMS, Text, has_term, leading_number, quoted_terms};
+use super::yaml_tree::{Node, documents};
 
 const EXTENSIONS: [&str; 2] = [".yaml", ".yml"];
-
-/// The key of a list's items.
-const ITEM: &str = "-";
 
 /// Symptoms that name no field, and the key that decides them.
 const SYMPTOMS: [(&str, &str); 2] = [
     (markers::WRONG_TARGET_PORT, "targetPort"),
     (markers::PUBLISHED_PORTS, "ports"),
 ];
-
-/// A key, a list item or a line of a long value.
-struct Node<'t> {
-    line: Line<'t>,
-    /// The column, and whether this is an item, which may be in the same column as its parent.
-    level: (usize, bool),
-    key: &'t str,
-    value: &'t str,
-}
 
 /// The end of a path in one document.
 struct Match<'t> {
@@ -42,17 +28,14 @@ pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
     let files = texts
         .iter()
         .filter(|it| has_extension(&it.name, &EXTENSIONS));
-    let files = Vec::from_iter(files.map(|text| nodes(text)));
-    let documents = files
-        .iter()
-        .flat_map(|nodes| nodes.split(|node| node.key == "---"));
-    let documents = Vec::from_iter(documents);
+    let documents = Vec::from_iter(files.flat_map(|text| documents(text)));
 
     if let Some((_, key)) = SYMPTOMS
         .iter()
         .find(|(symptom, _)| message.contains(symptom))
     {
-        return only(files.iter().flatten().filter(|node| node.key == *key)).map(|node| node.line);
+        let nodes = documents.iter().flat_map(Node::walk);
+        return only(nodes.filter(|node| node.key == *key)).map(|node| node.line);
     }
 
     let special = documents
@@ -74,13 +57,16 @@ pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
 pub(super) fn duplicate_key<'t>(message: &str, start: Line<'t>) -> Option<Line<'t>> {
     let (_, rest) = message.split_once(markers::DUPLICATE_KEY)?;
     let (key, _) = rest.split_once('`')?;
-    let nodes = nodes(start.file);
-    let first = nodes
-        .iter()
-        .rposition(|it| it.line.number == start.number)?;
 
-    let mut uses = children(&nodes[first..]).filter(|child| child[0].key == key);
-    uses.nth(1).map(|child| child[0].line)
+    let documents = documents(start.file);
+    let starts_there = |node: &Node<'_>| node.line.number == start.number;
+    documents.iter().flat_map(Node::walk).find_map(|mapping| {
+        if !starts_there(mapping) && !starts_there(mapping.children.first()?) {
+            return None;
+        }
+        let mut uses = mapping.children.iter().filter(|child| child.key == key);
+        Some(uses.nth(1)?.line)
+    })
 }
 
 /// Returns the words that could be paths, each with the text that follows it.
@@ -100,13 +86,13 @@ fn paths(message: &str) -> impl Iterator<Item = (&str, &str)> {
 }
 
 /// Follows a path as far as it exists, and then looks for the value that `error` quotes.
-fn follow<'t>(path: &str, error: &str, message: &str, document: &[Node<'t>]) -> Option<Match<'t>> {
+fn follow<'t>(path: &str, error: &str, message: &str, document: &Node<'t>) -> Option<Match<'t>> {
     let mut keys = path.split(['.', '[', ']']).filter(|it| !it.is_empty());
-    let mut tree = child(document, keys.next()?)?;
+    let mut tree = document.child(keys.next()?)?;
     let mut depth = 0;
     let mut terms = quoted_terms(error);
     for key in keys {
-        let Some(inner) = child(&tree[1..], key) else {
+        let Some(inner) = tree.child(key) else {
             // The error is about a missing field, so the others' values are irrelevant.
             terms.clear();
             break;
@@ -116,10 +102,12 @@ fn follow<'t>(path: &str, error: &str, message: &str, document: &[Node<'t>]) -> 
     }
     let culprit = terms.first().and_then(|term| line_with(term, tree));
 
-    let kind = value(document, "kind");
-    let name = child(document, "metadata").and_then(|it| value(&it[1..], "name"));
+    let kind = document.value_of("kind");
+    let name = document
+        .child("metadata")
+        .and_then(|it| it.value_of("name"));
     Some(Match {
-        line: culprit.unwrap_or(tree[0].line),
+        line: culprit.unwrap_or(tree.line),
         evidence: (
             kind.is_some_and(|kind| has_word(message, kind)),
             name.is_some_and(|name| message.contains(&format!("{name:?}{INVALID_OBJECT}"))),
@@ -130,21 +118,30 @@ fn follow<'t>(path: &str, error: &str, message: &str, document: &[Node<'t>]) -> 
 }
 
 /// Finds a key directly below the root of `tree`, or else any line in it that has `term`.
-fn line_with<'t>(term: &str, tree: &[Node<'t>]) -> Option<Line<'t>> {
-    let key = children(&tree[1..])
-        .map(|it| &it[0])
-        .find(|node| node.key == term);
-    let node = key.or_else(|| tree.iter().find(|node| node.line.has(term)))?;
-    Some(node.line)
+fn line_with<'t>(term: &str, tree: &Node<'t>) -> Option<Line<'t>> {
+    if let Some(child) = tree.child(term) {
+        return Some(child.line);
+    }
+
+    let node = tree
+        .walk()
+        .find(|node| node.key == term || has_term(&node.value, term))?;
+    // A value can have several lines.
+    let mut lines = node
+        .line
+        .file
+        .code()
+        .skip_while(|line| line.number < node.line.number);
+    lines.find(|line| line.has(term))
 }
 
 /// Handles kubectl's error for a wrong `kind` or `apiVersion`.
-fn unknown_kind<'t>(message: &str, document: &[Node<'t>]) -> Option<Line<'t>> {
+fn unknown_kind<'t>(message: &str, document: &Node<'t>) -> Option<Line<'t>> {
     const COMMON_KINDS: &str = "ConfigMap CronJob Deployment HorizontalPodAutoscaler Ingress Job \
                                 NetworkPolicy PodDisruptionBudget Secret Service StatefulSet";
 
-    let kind = value(document, "kind")?;
-    let version = value(document, "apiVersion")?;
+    let kind = document.value_of("kind")?;
+    let version = document.value_of("apiVersion")?;
     if !message.contains(&format!("{UNKNOWN_KIND}{kind:?}{KIND_VERSION}{version:?}")) {
         return None;
     }
@@ -153,73 +150,23 @@ fn unknown_kind<'t>(message: &str, document: &[Node<'t>]) -> Option<Line<'t>> {
     } else {
         "kind"
     };
-    Some(child(document, wrong_key)?[0].line)
+    Some(document.child(wrong_key)?.line)
 }
 
 /// Handles an error in "group NAME, rule NUMBER". One that names no key is about the expression.
-fn prometheus_rule<'t>(message: &str, document: &[Node<'t>]) -> Option<Line<'t>> {
+fn prometheus_rule<'t>(message: &str, document: &Node<'t>) -> Option<Line<'t>> {
     let (_, rest) = message.split_once(markers::RULE_GROUP)?;
     let (name, error) = rest.split_once(markers::RULE_NUMBER)?;
 
-    let mut groups = children(&child(document, "groups")?[1..]);
-    let group = groups.find(|group| value(&group[1..], "name") == Some(name))?;
-    let mut rules = children(&child(&group[1..], "rules")?[1..]);
-    let rule = rules.nth(leading_number(error)?.checked_sub(1)?)?;
+    let groups = &document.child("groups")?.children;
+    let group = groups.iter().find(|it| it.value_of("name") == Some(name))?;
+    let rules = &group.child("rules")?.children;
+    let rule = rules.get(leading_number(error)?.checked_sub(1)?)?;
 
     let mut keys = quoted_terms(error)
         .into_iter()
         .filter_map(|it| it.rsplit('.').next())
         .chain(["expr"]);
-    let node = keys.find_map(|key| rule.iter().find(|node| node.key == key));
-    Some(node.unwrap_or(&rule[0]).line)
-}
-
-fn nodes(text: &Text) -> Vec<Node<'_>> {
-    let mut nodes = Vec::new();
-    for line in text.code() {
-        let column = |rest: &str| line.text.len() - rest.len();
-
-        let mut rest = line.text.trim_start();
-        while rest == ITEM || rest.starts_with("- ") {
-            nodes.push(Node {
-                line,
-                level: (column(rest), true),
-                key: ITEM,
-                value: "",
-            });
-            rest = rest[1..].trim_start();
-        }
-        if rest.is_empty() {
-            continue;
-        }
-
-        let code = rest.split(" #").next().unwrap_or(rest);
-        let (key, value) = code.split_once(": ").unwrap_or((code, ""));
-        let [key, value] = [key, value].map(|it| it.trim_matches([' ', ':', '"', '\'']));
-        nodes.push(Node {
-            line,
-            level: (column(rest), false),
-            key,
-            value,
-        });
-    }
-    nodes
-}
-
-/// Splits nodes into trees, each of which has a node at the first one's level and everything below it.
-fn children<'n, 't>(nodes: &'n [Node<'t>]) -> impl Iterator<Item = &'n [Node<'t>]> {
-    nodes.chunk_by(|_, next| next.level > nodes[0].level)
-}
-
-/// Returns the tree with this key, or the list item with this index.
-fn child<'n, 't>(nodes: &'n [Node<'t>], key: &str) -> Option<&'n [Node<'t>]> {
-    if nodes.first()?.key == ITEM {
-        children(nodes).nth(key.parse().ok()?)
-    } else {
-        children(nodes).find(|tree| tree[0].key == key)
-    }
-}
-
-fn value<'t>(nodes: &[Node<'t>], key: &str) -> Option<&'t str> {
-    Some(child(nodes, key)?[0].value)
+    let node = keys.find_map(|key| rule.walk().find(|node| node.key == key));
+    Some(node.unwrap_or(rule).line)
 }

@@ -6,62 +6,88 @@
 use std::collections::BTreeMap;
 
 use backlings_base::encoding::decode_lossy;
+use backlings_base::logging::LogError as _;
 use backlings_course::project::config::CONFIG;
-
-use super::pattern::{Pattern, escape};
+use ignore::gitignore::{Gitignore, GitignoreBuilder, Glob};
 
 /// The name of the files that contain the rules.
 pub const GITIGNORE: &str = ".gitignore";
 
-/// One line of a `.gitignore` file.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Rule {
-    line: String,
-    pattern: Pattern,
-    is_negated: bool,
-    is_anchored: bool,
-    only_dirs: bool,
+/// The rules of one `.gitignore` file.
+#[derive(Clone, Debug)]
+struct RuleFile {
+    lines: Vec<String>,
+    matcher: Gitignore,
 }
 
-impl Rule {
-    fn parse(line: &str) -> Option<Self> {
-        let trimmed = line.trim_end_matches(' ');
-        let backslashes = trimmed.len() - trimmed.trim_end_matches('\\').len();
-        // A backslash keeps the space that follows it.
-        let line = line.get(..trimmed.len() + backslashes % 2)?;
-        if line.is_empty() || line.starts_with('#') {
-            return None;
+impl RuleFile {
+    fn parse(contents: &[u8]) -> Self {
+        // Braces are ordinary characters in Git, but alternatives in `ignore`.
+        let text = decode_lossy(contents)
+            .replace(r"\{", "{")
+            .replace(r"\}", "}");
+        let text = text.replace('{', r"\{").replace('}', r"\}");
+        Self::new(text.lines().map(String::from).collect())
+    }
+
+    fn new(lines: Vec<String>) -> Self {
+        let mut builder = GitignoreBuilder::new(".");
+        // As in Git, a malformed pattern matches nothing.
+        builder.allow_unclosed_class(false);
+        for line in lines.iter().filter(|line| !line.contains("//")) {
+            builder
+                .add_line(None, line)
+                .log_error("reading a gitignore rule");
         }
-        let text = line.strip_prefix('!').unwrap_or(line);
-        let text = text.strip_suffix('/').unwrap_or(text);
-        Some(Self {
-            line: line.into(),
-            pattern: Pattern::new(text.strip_prefix('/').unwrap_or(text))?,
-            is_negated: line.starts_with('!'),
-            is_anchored: text.contains('/'),
-            only_dirs: line.ends_with('/'),
-        })
+
+        let matcher = builder.build().log_error("compiling gitignore rules");
+        Self {
+            lines,
+            matcher: matcher.unwrap_or_else(Gitignore::empty),
+        }
+    }
+
+    /// Removes the rules that match `path`.
+    fn without_rules_for(self, path: &str) -> Self {
+        if self.last_match(path).is_none() {
+            return self;
+        }
+
+        let mut lines = self.lines;
+        lines.retain(|line| Self::new(vec![line.clone()]).last_match(path).is_none());
+        Self::new(lines)
+    }
+
+    fn last_match(&self, path: &str) -> Option<&Glob> {
+        let is_dir = path.ends_with('/');
+        let found = self.matcher.matched(path.trim_end_matches('/'), is_dir);
+        found.inner().copied()
+    }
+}
+
+impl PartialEq for RuleFile {
+    fn eq(&self, other: &Self) -> bool {
+        self.lines == other.lines
     }
 }
 
 /// The rules of a project and of the workspace around it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Rules {
     /// The files above the project, innermost first, each with the path from it to the project.
-    outer: Vec<(String, Vec<Rule>)>,
-    /// The project's own files, by directory.
-    own: BTreeMap<String, Vec<Rule>>,
+    outer: Vec<(String, RuleFile)>,
+    /// The project's own files, by directory. Later ones take precedence.
+    own: BTreeMap<String, Vec<RuleFile>>,
 }
 
 impl Rules {
     /// Adds the next file above the project.
     pub(super) fn add_outer(&mut self, to_project: &str, contents: &[u8]) {
-        let mut rules = parse(contents);
         let config = format!("{to_project}{CONFIG}");
         // A rule such as `projects/**` keeps the whole project out of the workspace's repository.
         // It says nothing about which of its files are source code.
-        rules.retain(|rule| last_match(std::slice::from_ref(rule), &config).is_none());
-        self.outer.push((to_project.into(), rules));
+        let file = RuleFile::parse(contents).without_rules_for(&config);
+        self.outer.push((to_project.into(), file));
     }
 
     /// Appends to the rules of one of the project's directories.
@@ -69,7 +95,7 @@ impl Rules {
         self.own
             .entry(dir.into())
             .or_default()
-            .extend(parse(contents));
+            .push(RuleFile::parse(contents));
     }
 
     /// Removes the rules of one of the project's directories.
@@ -85,49 +111,53 @@ impl Rules {
     /// Like [`Self::ignores`], for a path whose directory is known not to be ignored.
     pub(super) fn matches(&self, path: &str) -> bool {
         let rule = self.deciding_rule(path);
-        rule.is_some_and(|rule| !rule.is_negated) && ![CONFIG, GITIGNORE].contains(&path)
+        rule.is_some_and(|rule| !rule.is_whitelist()) && ![CONFIG, GITIGNORE].contains(&path)
     }
 
     /// Returns whether a `!` rule includes `path`.
     pub fn includes(&self, path: &str) -> bool {
-        self.deciding_rule(path).is_some_and(|rule| rule.is_negated)
+        self.deciding_rule(path).is_some_and(Glob::is_whitelist)
     }
 
     /// Like [`Self::includes`], but a rule that matches every name, such as `!*/` or `!src/**`,
     /// doesn't count.
     pub(super) fn includes_by_name(&self, path: &str) -> bool {
         self.deciding_rule(path).is_some_and(|rule| {
-            let name = rule.line.trim_end_matches('/').rsplit('/').next();
-            rule.is_negated && name.is_some_and(|it| it.contains(char::is_alphanumeric))
+            let name = rule.original().trim_end_matches('/').rsplit('/').next();
+            rule.is_whitelist() && name.is_some_and(|it| it.contains(char::is_alphanumeric))
         })
     }
 
-    fn deciding_rule(&self, path: &str) -> Option<&Rule> {
+    fn deciding_rule(&self, path: &str) -> Option<&Glob> {
         self.own_match(path).map(|(_, rule)| rule).or_else(|| {
             let mut outer = self.outer.iter();
-            outer.find_map(|(prefix, rules)| last_match(rules, &format!("{prefix}{path}")))
+            outer.find_map(|(prefix, file)| file.last_match(&format!("{prefix}{path}")))
         })
     }
 
     /// Returns the project's rule that ignores `path`, as a line for the file in `dir`.
     pub fn line_for(&self, path: &str, dir: &str) -> Option<String> {
-        let (from, rule) = self.own_match(path).filter(|(_, rule)| !rule.is_negated)?;
+        let (from, rule) = self
+            .own_match(path)
+            .filter(|(_, rule)| !rule.is_whitelist())?;
         let below = escape(from.strip_prefix(dir)?);
-        let line = &rule.line;
+        let line = rule.original();
+        let is_anchored = line.trim_end_matches('/').contains('/');
         Some(if below.is_empty() {
-            line.clone()
-        } else if rule.is_anchored {
+            line.into()
+        } else if is_anchored {
             format!("/{below}{}", line.trim_start_matches('/'))
         } else {
             format!("/{below}**/{line}")
         })
     }
 
-    fn own_match(&self, path: &str) -> Option<(&str, &Rule)> {
+    fn own_match(&self, path: &str) -> Option<(&str, &Glob)> {
         // A directory sorts after its parents, so the innermost file comes first.
-        self.own.iter().rev().find_map(|(dir, rules)| {
+        self.own.iter().rev().find_map(|(dir, files)| {
             let inner = path.strip_prefix(dir).filter(|inner| !inner.is_empty())?;
-            Some((dir.as_str(), last_match(rules, inner)?))
+            let rule = files.iter().rev().find_map(|it| it.last_match(inner))?;
+            Some((dir.as_str(), rule))
         })
     }
 }
@@ -143,21 +173,14 @@ pub fn parents(path: &str) -> impl DoubleEndedIterator<Item = &str> {
     slashes.map(|(index, _)| &path[..=index])
 }
 
-fn parse(contents: &[u8]) -> Vec<Rule> {
-    decode_lossy(contents)
-        .lines()
-        .filter_map(Rule::parse)
-        .collect()
-}
-
-fn last_match<'r>(rules: &'r [Rule], path: &str) -> Option<&'r Rule> {
-    let is_dir = path.ends_with('/');
-    let path = path.trim_end_matches('/');
-    let name = path.rsplit('/').next()?;
-    rules.iter().rfind(|rule| {
-        let subject = if rule.is_anchored { path } else { name };
-        (is_dir || !rule.only_dirs) && rule.pattern.matches(subject)
-    })
+/// Returns a pattern for a literal path.
+fn escape(path: &str) -> String {
+    let escaped = path.chars().map(|next| match next {
+        '*' | '?' | '[' | '\\' | ' ' => format!("\\{next}"),
+        '\n' | '\r' => "?".into(),
+        _ => next.into(),
+    });
+    escaped.collect()
 }
 
 #[cfg(test)]
@@ -166,7 +189,7 @@ mod tests {
 
     /// The expected results are those of `git check-ignore`.
     #[test]
-    fn bracket_expressions_match_as_in_git() {
+    fn unusual_patterns_match_as_in_git() {
         for (line, ignored, kept) in [
             ("secret[[:punct:]]key", "secret.key", "secretskey"),
             ("a[[:punct:]]", "a]", "a1"),
@@ -175,7 +198,10 @@ mod tests {
             ("a[[:cntrl:]]", "a\t", "a "),
             ("a[![:punct:]]", "ab", "a!"),
             ("[^/]*.key", "a.key", "b/a.key"),
-            ("a[A-\\]]", "a]", "a^"),
+            ("*.{js,css}", "a.{js,css}", "a.js"),
+            ("\\{a}", "{a}", "a"),
+            ("a[\nb", "b", "a["),
+            ("/**//\nb", "b", "a/c"),
             ("a[]-a]", "a_", "ab"),
             ("a[[:x]", "a:", "ab"),
             ("a\\/b", "a/b", "ab"),

@@ -6,7 +6,6 @@
 pub mod editor_files;
 mod generated;
 pub mod gitignore;
-mod pattern;
 pub(crate) mod tree;
 
 use std::collections::BTreeMap;
