@@ -2,6 +2,8 @@
 
 mod assistants;
 mod editor;
+#[cfg(unix)]
+mod encodings;
 mod export;
 #[cfg(unix)]
 mod git_repository;

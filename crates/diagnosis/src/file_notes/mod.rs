@@ -15,7 +15,7 @@ use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{
     Course, Exercise, ExerciseKind, File, Language, did_you_mean, is_schema_file, problem_text,
 };
-use backlings_judge::prebuilt::reads_answer_at_run_time;
+use backlings_judge::prebuilt::has_decoder;
 use backlings_judge::{Sources, Verdict, VerdictKind};
 
 const MAX_NOTES: usize = 4;
@@ -155,7 +155,11 @@ fn format_of(path: &str) -> &str {
 
 /// Points out UTF-16, which compilers and most other tools reject with an obscure error.
 fn about_encoding(course: &Course, exercise: &Exercise, file: &File) -> Option<String> {
-    let is_decoded_by_us = file.name == CONFIG || reads_answer_at_run_time(course, exercise);
+    let is_decoded_by_us = if exercise.edits_project() {
+        file.name == CONFIG
+    } else {
+        !has_format(file, CODE) && has_decoder(course, exercise)
+    };
     (!is_decoded_by_us && file.bytes.contains(&0))
         .then(|| format!("{} looks like UTF-16. Save it as UTF-8.", file.name))
 }

@@ -135,9 +135,14 @@ fn can_be_prebuilt(exercise: &Exercise) -> bool {
 
 /// Returns whether the tests read the answer through `kit/testing/learner-files`, so the compiler never
 /// sees it.
-pub fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> bool {
+pub(crate) fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> bool {
+    matches!(exercise.kind, ExerciseKind::Files) && has_decoder(course, exercise)
+}
+
+/// Returns whether the tests have `kit/learner-files`, which also decodes UTF-16.
+pub fn has_decoder(course: &Course, exercise: &Exercise) -> bool {
     let crates = &course.group(exercise).crates;
-    matches!(exercise.kind, ExerciseKind::Files) && crates.iter().any(|it| it == "learner_files")
+    crates.iter().any(|it| it == "learner_files")
 }
 
 /// Reports the answer's files that the tests can't decode. `include_str!` only accepts UTF-8.
@@ -147,7 +152,7 @@ pub(crate) fn encoding_errors(
     files: &[File],
 ) -> Vec<Diagnostic> {
     let is_invalid = |file: &&File| {
-        if reads_answer_at_run_time(course, exercise) {
+        if has_decoder(course, exercise) {
             decode(&file.bytes).is_err()
         } else {
             str::from_utf8(&file.bytes).is_err()

@@ -90,8 +90,8 @@ fn watch_files(prometheus: &Prometheus, alertmanager: &Alertmanager) -> ! {
 }
 
 fn read(dir: &Path, file: &str) -> Result<String, String> {
-    let text = fs::read_to_string(dir.join(file)).map_err(|error| format!("{file}: {error}"))?;
-    Ok(text.trim_start_matches('\u{feff}').into())
+    let bytes = fs::read(dir.join(file)).map_err(|error| format!("{file}: {error}"))?;
+    learner_files::decode(file, &bytes)
 }
 
 fn reload(

@@ -23,8 +23,7 @@ pub(crate) fn decode(name: &str, bytes: &[u8]) -> String {
             ));
         }
     }
-    saved
-        .trim_start_matches('\u{feff}')
+    learner_files::decode_lossy(bytes)
         .replace("\r\n", "\n")
         .replace('\r', "\n")
 }

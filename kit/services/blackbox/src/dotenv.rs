@@ -6,13 +6,11 @@ use crate::project_dir;
 
 /// Returns the names of the variables that the project's `.env` file sets.
 pub fn dotenv_variables() -> Vec<String> {
-    names(&fs::read(project_dir().join(".env")).unwrap_or_default())
+    let bytes = fs::read(project_dir().join(".env")).unwrap_or_default();
+    names(&learner_files::decode_lossy(&bytes))
 }
 
-fn names(contents: &[u8]) -> Vec<String> {
-    // Names are ASCII, so this is enough to handle a byte order mark and UTF-16.
-    let ascii = contents.iter().filter(|byte| (1..128).contains(*byte));
-    let text: String = ascii.copied().map(char::from).collect();
+fn names(text: &str) -> Vec<String> {
     let name = |line: &str| {
         let (name, value) = line.split_once('=')?;
         let name = name.trim().trim_start_matches("export ").trim();
@@ -31,9 +29,7 @@ mod tests {
 
     #[test]
     fn only_names_are_returned() {
-        let text = "\u{feff}PORT=1\r\n# HOST=a\nexport KEY = \"abc\naGk=\"\nEMPTY=";
-        let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        assert_eq!(names(text.as_bytes()), ["PORT", "KEY", "EMPTY"]);
-        assert_eq!(names(&utf16), ["PORT", "KEY", "EMPTY"]);
+        let text = "PORT=1\r\n# HOST=a\nexport KEY = \"abc\naGk=\"\nEMPTY=";
+        assert_eq!(names(text), ["PORT", "KEY", "EMPTY"]);
     }
 }

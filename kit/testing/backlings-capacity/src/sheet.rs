@@ -156,7 +156,7 @@ impl Sheet {
         let mut entries = Vec::new();
         let mut defined_names = BTreeSet::new();
         let mut section = None;
-        for (source, line) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
+        for (source, line) in text.lines().zip(1..) {
             let comment_start = source.find(['#', ';']).unwrap_or(source.len());
             let (content, comment) = source.split_at(comment_start);
             if may_continue_entry(content, comment) {

@@ -133,7 +133,7 @@ fn a_sheet_can_be_written_in_many_ways() {
             "events = queue replicas=2\n[flows]\nclicks = api -> events",
         );
     for text in [
-        format!("\u{feff}{}", GOOD.replace('\n', " # a comment\r\n")),
+        GOOD.replace('\n', " # a comment\r\n"),
         GOOD.to_uppercase(),
         GOOD.replace("2k", "~2,400/s").replace("2 MB/s", "16Mbps"),
         GOOD.replace("3 TB", "3e3gb").replace("80%", "0.8"),

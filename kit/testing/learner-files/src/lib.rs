@@ -15,6 +15,7 @@
 //! Tests shouldn't silently skip anything that the learner wrote. [`read_queries`] and [`Layout`]
 //! find such text, and [`note`] reports it.
 
+mod encoding;
 mod keys;
 mod notes;
 mod openapi;
@@ -29,6 +30,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::{env, fs};
 
+pub use encoding::{decode, decode_lossy};
 pub use keys::Layout;
 pub use notes::{note, note_table};
 pub use openapi::{OPENAPI, OPENAPI_SCHEMA};
@@ -39,12 +41,12 @@ pub use table::table;
 /// Returns the text of one of the learner's files, without a byte order mark.
 ///
 /// # Panics
-/// Panics if the file can't be read, or isn't UTF-8.
+/// Panics if the file can't be read, or [`decode`] rejects it.
 #[track_caller]
 pub fn read(name: &str) -> &'static str {
-    match str::from_utf8(read_bytes(name)) {
-        Ok(text) => text.trim_start_matches('\u{feff}'),
-        Err(_) => panic!("{name} is not UTF-8; save it with that encoding"),
+    match decode(name, read_bytes(name)) {
+        Ok(text) => text.leak(),
+        Err(message) => panic!("{message}"),
     }
 }
 

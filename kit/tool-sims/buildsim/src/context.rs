@@ -45,10 +45,7 @@ impl Context {
 
     pub(crate) fn filtered(&self) -> Files {
         let text = self.files.text("/.dockerignore").unwrap_or_default();
-        let lines = text
-            .trim_start_matches('\u{feff}')
-            .lines()
-            .filter(|line| !line.starts_with('#'));
+        let lines = text.lines().filter(|line| !line.starts_with('#'));
         let patterns: Vec<&str> = lines.map(str::trim).collect();
         let kept: Vec<&String> = self
             .files

@@ -13,7 +13,7 @@ pub(crate) type Flags = Vec<(String, String)>;
 
 /// Returns the text to pass to [`parse`].
 pub(crate) fn normalize(dockerfile: &str) -> String {
-    heredoc::wrap_heredocs(dockerfile.trim_start_matches('\u{feff}')) + "\n"
+    heredoc::wrap_heredocs(dockerfile) + "\n"
 }
 
 pub(crate) fn parse(text: &str) -> Result<Dockerfile<'_>> {

@@ -8,7 +8,7 @@ use simkit::note;
 use std::collections::BTreeSet;
 
 pub(crate) fn parse(path: &str, text: &str) -> Result<Body> {
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n") + "\n";
+    let text = text.replace("\r\n", "\n") + "\n";
     let body = parse_body(&text).or_else(|first| {
         parse_body(&join_lines(&text)).map_err(|second| {
             let error = std::cmp::max_by_key(second, first, |error| error.location().line());

@@ -1,7 +1,5 @@
 //! Chooses an incident's cause from the seed in the learner's workspace.
 
-use super::decode;
-
 /// Returns the cause that a seed selects. Pass `include_bytes!("seed.txt")`, and list the causes in
 /// the same order as `causes` in `exercise.toml`.
 ///
@@ -9,7 +7,7 @@ use super::decode;
 /// Panics if the file doesn't contain a seed.
 #[track_caller]
 pub fn cause<T: Clone>(seed_file: &[u8], causes: &[T]) -> T {
-    let text = decode(seed_file);
+    let text = learner_files::decode_lossy(seed_file);
     let mut lines = text.lines().map(str::trim);
     let seed = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
     let Some(seed) = seed.and_then(|seed| seed.parse::<u64>().ok()) else {

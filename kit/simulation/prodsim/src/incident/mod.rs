@@ -158,7 +158,7 @@ impl Incident {
     #[must_use]
     #[track_caller]
     pub fn mitigated_by(mut self, file: &[u8]) -> Self {
-        self.last_scenario().mitigation = Some(decode(file));
+        self.last_scenario().mitigation = Some(decode_mitigation(file));
         self
     }
 
@@ -262,18 +262,12 @@ impl Incident {
     }
 }
 
-/// Decodes a file as an editor may have saved it: UTF-8, or UTF-16 with a byte order mark (BOM).
-fn decode(bytes: &[u8]) -> String {
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
-    let text = match bytes {
-        [0xFF, 0xFE, ..] => utf16(u16::from_le_bytes),
-        [0xFE, 0xFF, ..] => utf16(u16::from_be_bytes),
-        _ => String::from_utf8_lossy(bytes).into_owned(),
-    };
-    text.trim_start_matches('\u{feff}').into()
+#[track_caller]
+fn decode_mitigation(bytes: &[u8]) -> String {
+    match learner_files::decode(MITIGATION_FILE, bytes) {
+        Ok(text) => text,
+        Err(message) => panic!("{message}"),
+    }
 }
 
 /// Joins names as in "a, b or c".

@@ -7,7 +7,7 @@ use std::sync::{Mutex, OnceLock};
 
 use super::action::{Action, Step};
 use super::response::{changes, with_dashboard};
-use super::{Incident, MITIGATION_FILE, Scenario, decode, replay_hint};
+use super::{Incident, MITIGATION_FILE, Scenario, decode_mitigation, replay_hint};
 use crate::handover::{self, Findings, Handover, IsSymptom, Recording};
 use crate::{Objective, Simulation, Trace, evidence, lock};
 
@@ -202,7 +202,7 @@ impl OnCall {
         Scenario {
             name: MITIGATED.into(),
             description: format!("The outage, with the actions in {MITIGATION_FILE}"),
-            mitigation: Some(decode((self.read)(MITIGATION_FILE))),
+            mitigation: Some(decode_mitigation((self.read)(MITIGATION_FILE))),
             ..self.incident.scenarios[0].clone()
         }
     }
@@ -219,7 +219,8 @@ impl OnCall {
     fn review(&self, findings: &Findings) -> &'static Result<(), String> {
         static REVIEW: OnceLock<Result<(), String>> = OnceLock::new();
         REVIEW.get_or_init(|| {
-            let handover = Handover::parse(&decode((self.read)(handover::FILE)))?;
+            let text = learner_files::decode(handover::FILE, (self.read)(handover::FILE))?;
+            let handover = Handover::parse(&text)?;
             let mitigated = || {
                 let steps = self.incident.saved_steps(&self.mitigated()).ok()?;
                 (!steps.is_empty()).then(|| self.record(&steps))

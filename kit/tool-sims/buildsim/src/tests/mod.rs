@@ -47,10 +47,7 @@ fn common_dockerfiles_build_start_and_cache_their_dependencies() {
     for style in include_str!("styles.txt").split("\n---\n") {
         for text in [
             style.to_string(),
-            format!(
-                "\u{feff}{}",
-                style.replace('\n', "\r\n").replace("    ", "\t")
-            ),
+            style.replace('\n', "\r\n").replace("    ", "\t"),
         ] {
             let (mut builder, mut context) = (Builder::default(), context());
             let edited = "fn main() { edited() }";
@@ -160,7 +157,7 @@ fn the_last_matching_pattern_decides_what_is_ignored() {
     for (patterns, visible) in [
         ("", true),
         ("/src/", false),
-        ("\u{feff}./src \r\n", false),
+        ("./src \r\n", false),
         ("*.rs", true),
         ("**/*.rs", false),
         ("**/src", false),

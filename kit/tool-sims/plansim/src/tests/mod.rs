@@ -57,7 +57,7 @@ fn expressions_may_span_lines() {
         "[1][;true ? 0 : 1;]",
         "[for x in;true;? [1];: [2] : x][0]",
     ] {
-        let plan = plan(&format!("\u{feff}output o {{;\tvalue = {text};}}"));
+        let plan = plan(&format!("output o {{;\tvalue = {text};}}"));
         assert_eq!(
             plan.map(|plan| plan["output.o"].to_string()),
             Ok("1".into()),
