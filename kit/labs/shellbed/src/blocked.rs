@@ -34,13 +34,20 @@ fn is_blocked_write(line: &str, root: &Path) -> bool {
         return true;
     }
 
-    // A redirection's error doesn't say what was tried, but reading wouldn't fail for these paths.
-    // The line starts with the program's name.
-    let fields = line.split([':', '\'', '"']).skip(1);
-    let mut paths = fields.map(|field| Path::new(field.trim()));
-    paths.any(|path| path.is_absolute() && !path.starts_with(root) && is_readable_or_new(path))
+    // Other errors only name the file, after the program's name and before the reason.
+    let mut fields = line.rsplit(": ").skip(1);
+    let (Some(name), Some(_program)) = (fields.next(), fields.next()) else {
+        return false;
+    };
+    let name = name.split(['\'', '"']).nth(1).unwrap_or(name);
+    if Path::new(name).is_relative() {
+        // The script has left its working directory, unless this is a phrase instead of a name.
+        return !name.contains(' ') && !root.join("files/work").join(name).exists();
+    }
+    !Path::new(name).starts_with(root) && is_readable_or_new(Path::new(name))
 }
 
+/// Returns whether reading the path wouldn't have been denied.
 fn is_readable_or_new(path: &Path) -> bool {
     match path.try_exists() {
         Ok(true) => path.is_file() && File::open(path).is_ok(),

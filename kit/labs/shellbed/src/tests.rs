@@ -79,7 +79,12 @@ fn a_blocked_write_is_told_from_other_errors() {
         (format!("./a.sh: line 2: {other}: Permission denied"), true),
         (format!("tee: {other}.new: Operation not permitted"), true),
         (format!("./a.sh: line 2: {own}: Permission denied"), false),
-        ("./a.sh: line 2: ./helper: Permission denied".into(), false),
+        ("./a.sh: line 2: ./own: Permission denied".into(), false),
+        ("gzip: a.log.gz: Permission denied".into(), true),
+        (
+            "ulimit: cannot modify limit: Operation not permitted".into(),
+            false,
+        ),
         ("kill: (1) - Operation not permitted".into(), false),
         (
             format!("cat: {other}.new: No such file or directory"),
