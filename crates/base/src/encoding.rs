@@ -21,6 +21,11 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, NotText> {
     if has_errors || text.contains('\0') {
         return Err(NotText);
     }
+
+    // With classic Mac OS line endings, the whole file would count as one line.
+    if !text.contains('\n') {
+        return Ok(text.replace('\r', "\n").into());
+    }
     Ok(text)
 }
 
@@ -39,6 +44,12 @@ mod tests {
             assert_eq!(decode(bytes).as_deref(), Ok("ab"));
             assert_eq!(decode_lossy(bytes), "ab");
         }
+    }
+
+    #[test]
+    fn carriage_returns_alone_end_lines() {
+        assert_eq!(decode(b"a\rb").as_deref(), Ok("a\nb"));
+        assert_eq!(decode(b"a\rb\r\n").as_deref(), Ok("a\rb\r\n"));
     }
 
     #[test]

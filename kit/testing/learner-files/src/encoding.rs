@@ -13,6 +13,11 @@ pub fn decode(name: &str, bytes: &[u8]) -> Result<String, String> {
     if !is_valid || text.contains('\0') {
         return Err(format!("{name} is not valid UTF-8; save it as UTF-8"));
     }
+
+    // With classic Mac OS line endings, the whole file would count as one line.
+    if !text.contains('\n') {
+        return Ok(text.replace('\r', "\n"));
+    }
     Ok(text)
 }
 
@@ -50,6 +55,12 @@ mod tests {
             assert_eq!(decode("a.sql", bytes).as_deref(), Ok("ab"));
             assert_eq!(decode_lossy(bytes), "ab");
         }
+    }
+
+    #[test]
+    fn carriage_returns_alone_end_lines() {
+        assert_eq!(decode("a", b"a\rb").as_deref(), Ok("a\nb"));
+        assert_eq!(decode("a", b"a\rb\r\n").as_deref(), Ok("a\rb\r\n"));
     }
 
     #[test]
