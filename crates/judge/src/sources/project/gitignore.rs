@@ -4,9 +4,11 @@
 //! the project's own is empty.
 
 use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
 
 use backlings_base::encoding::decode_lossy;
 use backlings_base::logging::LogError as _;
+use backlings_base::sync::lock;
 use backlings_course::project::config::CONFIG;
 use ignore::gitignore::{Gitignore, GitignoreBuilder, Glob};
 
@@ -16,8 +18,8 @@ pub const GITIGNORE: &str = ".gitignore";
 /// The rules of one `.gitignore` file.
 #[derive(Clone, Debug)]
 struct RuleFile {
-    lines: Vec<String>,
-    matcher: Gitignore,
+    text: String,
+    matcher: Arc<Gitignore>,
 }
 
 impl RuleFile {
@@ -26,25 +28,17 @@ impl RuleFile {
         let text = decode_lossy(contents)
             .replace(r"\{", "{")
             .replace(r"\}", "}");
-        let text = text.replace('{', r"\{").replace('}', r"\}");
-        Self::new(text.lines().map(String::from).collect())
+        Self::new(text.replace('{', r"\{").replace('}', r"\}"))
     }
 
-    fn new(lines: Vec<String>) -> Self {
-        let mut builder = GitignoreBuilder::new(".");
-        // As in Git, a malformed pattern matches nothing.
-        builder.allow_unclosed_class(false);
-        for line in lines.iter().filter(|line| !line.contains("//")) {
-            builder
-                .add_line(None, line)
-                .log_error("reading a gitignore rule");
-        }
+    fn new(text: String) -> Self {
+        // Every save lists the project again, and compiling the rules takes longer than the listing.
+        static COMPILED: Mutex<BTreeMap<String, Arc<Gitignore>>> = Mutex::new(BTreeMap::new());
 
-        let matcher = builder.build().log_error("compiling gitignore rules");
-        Self {
-            lines,
-            matcher: matcher.unwrap_or_else(Gitignore::empty),
-        }
+        let mut compiled = lock(&COMPILED);
+        let entry = compiled.entry(text.clone());
+        let matcher = Arc::clone(entry.or_insert_with(|| Arc::new(compile(&text))));
+        Self { text, matcher }
     }
 
     /// Removes the rules that match `path`.
@@ -53,9 +47,8 @@ impl RuleFile {
             return self;
         }
 
-        let mut lines = self.lines;
-        lines.retain(|line| Self::new(vec![line.clone()]).last_match(path).is_none());
-        Self::new(lines)
+        let is_kept = |line: &&str| Self::new((*line).into()).last_match(path).is_none();
+        Self::new(self.text.split_inclusive('\n').filter(is_kept).collect())
     }
 
     fn last_match(&self, path: &str) -> Option<&Glob> {
@@ -65,9 +58,23 @@ impl RuleFile {
     }
 }
 
+fn compile(text: &str) -> Gitignore {
+    let mut builder = GitignoreBuilder::new(".");
+    // As in Git, a malformed pattern matches nothing.
+    builder.allow_unclosed_class(false);
+    for line in text.lines().filter(|line| !line.contains("//")) {
+        builder
+            .add_line(None, line)
+            .log_error("reading a gitignore rule");
+    }
+
+    let matcher = builder.build().log_error("compiling gitignore rules");
+    matcher.unwrap_or_else(Gitignore::empty)
+}
+
 impl PartialEq for RuleFile {
     fn eq(&self, other: &Self) -> bool {
-        self.lines == other.lines
+        self.text == other.text
     }
 }
 
