@@ -1,4 +1,5 @@
-//! Every command that we show can be pasted into a stock zsh. `dev check` covers the exercises.
+//! Every command that we show can be pasted into a stock zsh, and changes only what belongs to the
+//! course. `dev check` covers the exercises.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -21,7 +22,7 @@ fn assert_clean(paths: &BTreeSet<String>, endings: &[&str], check: fn(&str, &str
 }
 
 #[test]
-fn the_commands_in_the_manual_work_in_zsh() {
+fn the_commands_in_the_manual_can_be_pasted() {
     let mut paths = BTreeSet::from(["README.md", "CONTRIBUTING.md"].map(String::from));
     for dir in ["docs", "course", "kit", "tools", "crates"] {
         files(dir, &mut paths);
@@ -30,7 +31,7 @@ fn the_commands_in_the_manual_work_in_zsh() {
 }
 
 #[test]
-fn the_commands_in_messages_work_in_zsh() {
+fn the_commands_in_messages_can_be_pasted() {
     let mut paths = BTreeSet::new();
     for dir in ["src", "crates", "kit"] {
         files(dir, &mut paths);

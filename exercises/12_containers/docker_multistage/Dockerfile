@@ -40,9 +40,9 @@
 # cargo test -- --ignored export
 # hadolint shop/Dockerfile
 # docker build -t shop:1.0 shop
-# docker run -d --rm --name shop -p 127.0.0.1:8080:8080 shop:1.0
+# docker run -d --rm --name backlings-shop -p 127.0.0.1:8080:8080 shop:1.0
 # curl http://127.0.0.1:8080/healthz
-# docker stop shop
+# docker stop backlings-shop
 # ```
 
 # TODO step 1: a build stage that compiles the dependencies first and then the shop

@@ -35,11 +35,11 @@
 #
 # To run it on a real cluster with kind and the image that you built (see the chapter for details):
 # ```sh
-# kind create cluster
-# kind load docker-image shop:1.0
-# kubectl apply -f manifests.yaml
-# kubectl wait --for=condition=Available deployment/shop --timeout=120s
-# kubectl port-forward service/shop 8080:80
+# kind create cluster --name backlings --kubeconfig ~/.kube/course
+# kind load docker-image --name backlings shop:1.0
+# kubectl --kubeconfig ~/.kube/course apply -f manifests.yaml
+# kubectl --kubeconfig ~/.kube/course wait --for=condition=Available deployment/shop --timeout=120s
+# kubectl --kubeconfig ~/.kube/course port-forward service/shop 8080:80
 # ```
 # Then run `curl http://localhost:8080/` in a second terminal.
 

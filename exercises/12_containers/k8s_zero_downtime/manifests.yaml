@@ -36,9 +36,10 @@
 # To run it on a real cluster, see "On your machine" in the chapter. The kind nodes need a zone
 # label first:
 # ```sh
-# kubectl label nodes --all topology.kubernetes.io/zone=a
-# kubectl apply -f manifests.yaml
-# kubectl rollout restart deployment/shop && kubectl rollout status deployment/shop
+# kubectl --kubeconfig ~/.kube/course label nodes --all topology.kubernetes.io/zone=a
+# kubectl --kubeconfig ~/.kube/course apply -f manifests.yaml
+# kubectl --kubeconfig ~/.kube/course rollout restart deployment/shop &&
+#   kubectl --kubeconfig ~/.kube/course rollout status deployment/shop
 # ```
 
 apiVersion: apps/v1

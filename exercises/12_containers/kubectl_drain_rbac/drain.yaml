@@ -9,9 +9,8 @@
 # 1. `checkout` has three ready pods. Each requests at least the 700m of CPU that it uses at peak.
 # 2. A node can be drained, and all three pods are then ready on the other two nodes.
 # 3. Evictions never leave fewer than two ready pods, even if several nodes are drained at once.
-# 4. `deployer` can run the pipeline's commands: `kubectl set image deployment/shop web=shop:1.1`,
-#    `kubectl rollout status deployment/shop`, `kubectl logs -l app=shop` and
-#    `kubectl rollout undo deployment/shop`.
+# 4. `deployer` can run the pipeline's kubectl commands: `set image deployment/shop web=shop:1.1`,
+#    `rollout status deployment/shop`, `logs -l app=shop` and `rollout undo deployment/shop`.
 # 5. It can't create or delete anything, and can only modify the Deployment `shop`. It can only read
 #    Deployments, ReplicaSets, pods and their logs.
 # 6. No other account gains a permission.

@@ -29,12 +29,9 @@
 # Before you start: without rule 4, what would that plan do to the production backups?
 #
 # How it's tested: the course's planner evaluates each tfvars file in matching and mismatched
-# workspaces. If you have Terraform, run the first line below in this directory. The others require
-# an AWS account and your own bucket in eu-west-1.
+# workspaces. If you have Terraform, validate the files in this directory without an AWS account:
 #
 #     terraform init -backend=false && terraform validate
-#     terraform init -backend-config=bucket=YOURS && terraform workspace select -or-create staging
-#     terraform plan -var-file=staging.tfvars
 
 terraform {
   # TODO step 1: the backend

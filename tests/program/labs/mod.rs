@@ -56,7 +56,7 @@ fn asking_for_a_lab_without_its_server_shows_the_install_command() {
         let (code, text) = run(&project, args);
         assert_eq!(code, 3, "{args:?}: {text}");
         assert!(
-            text.contains("apt install redis-server"),
+            text.contains("conda-forge redis-server"),
             "{args:?}: {text}"
         );
     }

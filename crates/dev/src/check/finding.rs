@@ -46,7 +46,8 @@ pub enum Rule {
     Environment,
     /// A figure has no alt text or is too wide.
     Figures,
-    /// A command can't be pasted into zsh. Only the official course has this rule.
+    /// A command can't be pasted into zsh, or can change something that isn't the course's. Only the
+    /// official course has this rule.
     Commands,
 }
 

@@ -29,8 +29,8 @@ const POSTGRES: Tool = Tool {
     ..tool(
         &["postgres"],
         Version(14, 0, 0),
-        "Install it with `micromamba install -c conda-forge postgresql`, `apt install postgresql` \
-         or `brew install postgresql@17`.",
+        "Install it with `micromamba install -c conda-forge postgresql` or \
+         `brew install postgresql@17`.",
     )
 };
 
@@ -44,8 +44,8 @@ const REDIS: Tool = Tool {
     ..tool(
         &["redis-server", "valkey-server"],
         Version(7, 0, 0),
-        "Install it with `micromamba install -c conda-forge redis-server`, \
-         `apt install redis-server` or `brew install redis`.",
+        "Install it with `micromamba install -c conda-forge redis-server` or \
+         `brew install redis`.",
     )
 };
 
@@ -60,10 +60,8 @@ const RABBITMQ: Tool = Tool {
     ..tool(
         &["rabbitmq-server"],
         Version(3, 10, 0),
-        "Install it with `micromamba install -c conda-forge rabbitmq-server`, \
-         `apt install rabbitmq-server` or `brew install rabbitmq`. Debian's package starts a \
-         service that listens on every network interface. Turn it off with \
-         `systemctl disable --now rabbitmq-server`.",
+        "Install it with `micromamba install -c conda-forge rabbitmq-server` or \
+         `brew install rabbitmq`.",
     )
 };
 

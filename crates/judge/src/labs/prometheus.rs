@@ -12,18 +12,13 @@ pub const PROMETHEUS: Tool = tool(
     &["prometheus"],
     Version(2, 31, 0),
     "Download it from https://prometheus.io/download/ and put it on your PATH, or run \
-     `brew install prometheus` or `apt install prometheus`.",
+     `brew install prometheus`.",
 );
-pub const PROMTOOL: Tool = tool(
-    &["promtool"],
-    Version(2, 31, 0),
-    "apt install prometheus (macOS: brew install prometheus)",
-);
+pub const PROMTOOL: Tool = tool(&["promtool"], Version(2, 31, 0), PROMETHEUS.install);
 pub const ALERTMANAGER: Tool = tool(
     &["alertmanager", "prometheus-alertmanager"],
     Version(0, 23, 0),
-    "Download it from https://prometheus.io/download/ and put it on your PATH, or run \
-     `apt install prometheus-alertmanager`.",
+    "Download it from https://prometheus.io/download/ and put it on your PATH.",
 );
 
 // The labs need newer versions than a project does, for example for `keep_firing_for`.
@@ -48,9 +43,8 @@ pub(super) const TOOLSET: Toolset = Toolset {
         ("BACKLINGS_ALERTMANAGER", &LAB_ALERTMANAGER),
         ("BACKLINGS_AMTOOL", &AMTOOL),
     ],
-    install: "Install it with `apt install --no-install-recommends prometheus \
-              prometheus-alertmanager` (about 160 MB), or download both from \
-              https://prometheus.io/download/ and put them on your PATH.",
+    install: "Download Prometheus and Alertmanager from https://prometheus.io/download/, and put \
+              both directories on your PATH.",
 };
 
 /// Runs `$PROGRAM` on `$ADDRESS` with the configuration in `$CONFIG`, and keeps its files in the

@@ -1,10 +1,12 @@
 //! Checks that the commands in a text can be pasted into a stock zsh, the default shell of macOS. In
-//! it, `#` doesn't start a comment, and a pattern that matches no file is an error.
+//! it, `#` doesn't start a comment, and a pattern that matches no file is an error. They must
+//! also be free of [side effects](super::side_effects).
 
 use backlings_base::text::shell::{Script, is_command};
 use backlings_course::{Course, RECORD_FILE, Topic, problem_text};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
+use super::side_effects::SideEffects;
 use crate::check::finding::{Finding, Rule};
 
 const PROMPT: &str = "$ ";
@@ -76,7 +78,7 @@ fn strings(value: toml::Value) -> Vec<String> {
     }
 }
 
-/// Returns the lines that zsh would misread, each with its problem.
+/// Returns the lines that zsh would misread or that have side effects, each with its problem.
 fn check_markdown(markdown: &str) -> Vec<(String, &'static str)> {
     let mut problems = Vec::new();
     let mut events = Parser::new(markdown);
@@ -104,6 +106,7 @@ fn check_markdown(markdown: &str) -> Vec<(String, &'static str)> {
 fn check_lines(code: &str, prompt: &str) -> Vec<(String, &'static str)> {
     let mut problems = Vec::new();
     let mut script = Script::default();
+    let mut side_effects = SideEffects::default();
     let mut lines = code.lines();
     while let Some(line) = lines.next() {
         let command = match line.strip_prefix(prompt) {
@@ -112,7 +115,11 @@ fn check_lines(code: &str, prompt: &str) -> Vec<(String, &'static str)> {
             None => continue,
         };
 
+        let is_continuation = script.continues();
         let (unquoted, comment) = script.mask_quotes(command);
+        if let Some(problem) = side_effects.check(command, &unquoted, is_continuation) {
+            problems.push((line.into(), problem));
+        }
         if !comment.is_empty() {
             problems.push((line.into(), COMMENT));
         } else if has_pattern(&unquoted) {
@@ -173,7 +180,7 @@ mod tests {
             ("cat <<'EOF'\n# text\nEOF\nls # list", COMMENT),
             ("curl $API/articles?limit=1", PATTERN),
             ("curl http://a/*", PATTERN),
-            ("redis-cli keys *", PATTERN),
+            ("redis-cli -s r.sock keys *", PATTERN),
             ("pip install psycopg[binary]", PATTERN),
             ("echo $((1 << 2)) \"$(find . -name *.go)\"", PATTERN),
         ] {

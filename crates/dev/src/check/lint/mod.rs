@@ -7,6 +7,7 @@ mod incident;
 pub(crate) mod layout;
 pub(crate) mod metadata;
 pub(crate) mod prose;
+mod side_effects;
 pub(super) mod stage;
 pub mod terms;
 mod words;
