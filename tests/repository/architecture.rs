@@ -153,8 +153,8 @@ fn crates_depend_only_on_lower_layers() {
         let manifest: toml::Table = manifest.parse().unwrap();
         let dependencies = manifest["dependencies"].as_table().unwrap().keys();
         let internal = dependencies.filter_map(|key| key.strip_prefix("backlings-"));
-        // The capacity model is a kit crate without dependencies, so it is below every layer.
-        for used in internal.filter(|used| *used != "capacity") {
+        // The kit's published crates have no dependencies, so they are below every layer.
+        for used in internal.filter(|used| !["capacity", "offline"].contains(used)) {
             assert!(
                 layer(used) > layer(name),
                 "{name} depends on {used}, which isn't in a lower layer"

@@ -61,12 +61,14 @@ fn the_packaged_kit_links_to_every_file_of_the_kit() {
 }
 
 #[test]
-fn the_kits_lock_files_have_the_capacity_model_of_this_release() {
-    let entry = format!(
-        "name = \"backlings-capacity\"\nversion = \"{}\"",
-        env!("CARGO_PKG_VERSION")
-    );
-    for dir in ["kit/groups", "kit/groups/design"] {
+fn the_kits_lock_files_have_the_published_crates_of_this_release() {
+    for (dir, name) in [
+        ("kit/groups", "backlings-capacity"),
+        ("kit/groups", "backlings-offline"),
+        ("kit/groups/design", "backlings-capacity"),
+    ] {
+        let version = env!("CARGO_PKG_VERSION");
+        let entry = format!("name = \"{name}\"\nversion = \"{version}\"");
         let lock = std::fs::read_to_string(root().join(dir).join("Cargo.lock")).unwrap();
         let lock = lock.replace("\r\n", "\n");
         assert!(
@@ -90,7 +92,12 @@ fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
         .map(Result::unwrap)
         .filter(|entry| entry.path().is_dir())
         .map(|entry| format!("backlings-{}", entry.file_name().display()));
-    let others = ["backlings", "backlings-capacity", "backlings-exercises"];
+    let others = [
+        "backlings",
+        "backlings-capacity",
+        "backlings-exercises",
+        "backlings-offline",
+    ];
     for name in internal.chain(others.map(String::from)) {
         let name = format!("{name}-{}", env!("CARGO_PKG_VERSION"));
         let packed = dir.path().join(format!("package/{name}.crate"));

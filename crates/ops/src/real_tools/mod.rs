@@ -4,7 +4,6 @@
 //! files and an isolated environment, and `server` starts throwaway servers on loopback. Only
 //! `container` uses something of the learner's, which is the container engine on their machine.
 
-mod blackhole;
 mod container;
 mod inventory;
 mod kubernetes;

@@ -12,8 +12,8 @@ use backlings_base::supervise::{self, Cancel, ExitKind, Job, Limits, Supervisor,
 use backlings_course::File;
 use backlings_judge::EnvironmentError;
 use backlings_judge::external::{cannot_listen, empty_env};
+use backlings_offline::Blackhole;
 
-use super::blackhole::Blackhole;
 use super::report::{Report, Step};
 use super::stop::Stop;
 use super::tool::{Program, Tool, Version};
@@ -91,7 +91,8 @@ impl<'a> Session<'a> {
             cancel,
             on_step,
             dir,
-            blackhole: Blackhole::start().map_err(|error| cannot_listen(&error))?,
+            blackhole: Blackhole::start("Blocked by backlings")
+                .map_err(|error| cannot_listen(&error))?,
             report: Report::default(),
             _lock: lock,
         })
@@ -212,29 +213,13 @@ impl<'a> Session<'a> {
             set(name, self.home().into());
         }
 
-        let address = self.blackhole.address;
-        for name in [
-            "HTTP_PROXY",
-            "HTTPS_PROXY",
-            "http_proxy",
-            "https_proxy",
-            "AWS_ENDPOINT_URL",
-        ] {
-            set(name, format!("http://{address}").into());
-        }
-        set("DOCKER_HOST", format!("tcp://{address}").into());
-
-        for (name, value) in [
-            ("AWS_ACCESS_KEY_ID", "test"),
-            ("AWS_SECRET_ACCESS_KEY", "test"),
-            ("AWS_EC2_METADATA_DISABLED", "true"),
-            // Terraform's update check.
-            ("CHECKPOINT_DISABLE", "1"),
-            ("LC_ALL", "C.UTF-8"),
-            ("NO_COLOR", "1"),
-        ] {
+        for (name, value) in self.blackhole.variables() {
             set(name, value.into());
         }
+        let address = self.blackhole.address();
+        set("DOCKER_HOST", format!("tcp://{address}").into());
+        set("LC_ALL", "C.UTF-8".into());
+        set("NO_COLOR", "1".into());
 
         for (name, value) in &command.env {
             set(name, value.clone());

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use backlings_offline::hcl::{has_ambiguous_escape, opened_heredoc};
 use hcl_edit::Span;
 use hcl_edit::expr::{Expression, ObjectKey};
 use hcl_edit::structure::{Attribute, Block, Body, Structure};
@@ -97,7 +98,7 @@ impl File {
 
         // If the parsers disagreed about where a string ends, a block could hide in it.
         for (line, number) in text.lines().zip(1..) {
-            if opens_heredoc(line) || line.contains("$$${") || line.contains("%%%{") {
+            if opened_heredoc(line).is_some() || has_ambiguous_escape(line) {
                 return Err(Rejection::NotAllowed(format!(
                     "{name}, line {number}: heredocs and repeated template escapes aren't allowed in \
                      this lab. Use a quoted string."
@@ -223,13 +224,6 @@ impl File {
         let message = format!("{}, line {line}: `{}` {why}", self.name, header.trim());
         Rejection::NotAllowed(message)
     }
-}
-
-/// Returns whether a line ends like `<<EOT` or `<<-EOT`.
-fn opens_heredoc(line: &str) -> bool {
-    let is_in_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-') || !it.is_ascii();
-    line.rsplit_once("<<")
-        .is_some_and(|(_, delimiter)| !delimiter.is_empty() && delimiter.chars().all(is_in_name))
 }
 
 /// Returns whether an entry of `required_providers` is for the AWS provider, under its usual name.
