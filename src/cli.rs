@@ -193,7 +193,10 @@ pub fn main() -> ExitCode {
     }
 
     let result = bug_report::start_log(matches.subcommand_name()).and_then(|()| run(cli));
-    let exit = result.unwrap_or_else(|error| commands::report(&error));
+    let mut exit = result.unwrap_or_else(|error| commands::report(&error));
+    if commands::shared::opened::has_installation_failed() {
+        exit = Exit::Environment;
+    }
     log::info!("exit code {}", exit as u8);
     exit.into()
 }

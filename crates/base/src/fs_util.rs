@@ -1,5 +1,6 @@
-//! Small additions to `std::fs`. Nothing here is crash-safe, unlike `progress::write_atomically`.
+//! Small additions to `std::fs`. Nothing here is synced to disk, unlike `progress::write_atomically`.
 
+use std::io::Write as _;
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::time::SystemTime;
 use std::{fs, io};
@@ -11,6 +12,9 @@ use walkdir::{DirEntry, WalkDir};
 
 use crate::logging::LogError as _;
 use crate::pinned_dir;
+
+/// The suffix of the temporary file that an atomic write renames into place.
+pub const TEMPORARY_SUFFIX: &str = ".backlings-tmp";
 
 /// Like [`fs::create_dir_all`], but fails inside a [pinned directory](pinned_dir) that is gone.
 pub fn create_dir_all(path: &Path) -> io::Result<()> {
@@ -32,6 +36,28 @@ pub fn write(path: &Path, contents: impl AsRef<[u8]>) -> io::Result<()> {
 /// Like [`write`], with an error that names the file.
 pub fn save(path: &Path, contents: impl AsRef<[u8]>) -> anyhow::Result<()> {
     write(path, contents).with_context(|| format!("cannot write {}", path.display()))
+}
+
+/// Like [`write`], but neither a full disk nor `kill -9` leaves the file half written. Whatever is at
+/// `path` is replaced by a rename, so its permissions aren't kept. The error names the file.
+pub fn replace(path: &Path, contents: impl AsRef<[u8]>) -> io::Result<()> {
+    write_and_rename(path, contents.as_ref()).map_err(|error| {
+        let message = format!("cannot write {}: {error}", path.display());
+        io::Error::new(error.kind(), message)
+    })
+}
+
+fn write_and_rename(path: &Path, contents: &[u8]) -> io::Result<()> {
+    create_parent(path)?;
+    let dir = path.parent().unwrap_or(Path::new("."));
+
+    // `tempfile` would make the file private to its owner.
+    let mut temporary = tempfile::Builder::new()
+        .suffix(TEMPORARY_SUFFIX)
+        .make_in(dir, |path| fs::File::create_new(path))?;
+    temporary.as_file_mut().write_all(contents)?;
+    temporary.persist(path)?;
+    Ok(())
 }
 
 /// Returns when a file was last modified, following symbolic links.

@@ -4,7 +4,7 @@ use std::fs;
 use std::time::SystemTime;
 
 use anyhow::Context as _;
-use backlings_base::fs_util::{self, save};
+use backlings_base::fs_util::{self, replace};
 use backlings_base::logging::LogError;
 use backlings_base::paths;
 use backlings_course::causes::SEED;
@@ -105,7 +105,7 @@ pub fn install_previewed(
     if let Some(seed) = seed
         && path.symlink_metadata().is_err()
     {
-        save(&path, &seed.bytes)?;
+        replace(&path, &seed.bytes)?;
     }
     setup::install_version(&context.workspace, &context.course, exercise)
 }

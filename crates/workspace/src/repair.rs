@@ -8,13 +8,15 @@ use backlings_progress::{Notice, QuizLog, StatePaths, Store, dir_copy_notices};
 
 use crate::interviews::Mocks;
 use crate::setup::CargoPackages;
-use crate::{Workspace, answers, feedback, reading};
+use crate::{Workspace, answers, feedback, files, reading};
 
 /// Restores corrupted state files, merges conflict copies, and corrects the timer of a running
 /// interview. Returns a notice for each problem with a file, so readers can skip such files.
 pub fn repair_state(workspace: &Workspace, course: &Course, store: &Store) -> Vec<Notice> {
     let state = workspace.state_dir();
     let mocks = Mocks::new(workspace, course);
+
+    files::remove_leftovers(workspace);
 
     let mut notices = QuizLog::merge_conflict_copies(&state);
     notices.extend(feedback::hint_order_file(workspace).repair(&state));

@@ -1,5 +1,6 @@
 //! Finds a workspace, and says where things are in it.
 
+use std::io::ErrorKind::{PermissionDenied, ReadOnlyFilesystem};
 use std::path::{Path, PathBuf};
 
 use backlings_base::paths::{self, lexical, resolved};
@@ -51,6 +52,12 @@ impl Workspace {
 
     pub fn state_dir(&self) -> StateDir {
         StateDir(self.state())
+    }
+
+    /// Returns whether this user may not write to the workspace. One on a full disk isn't read-only.
+    pub fn is_read_only(&self) -> bool {
+        tempfile::tempfile_in(self.state())
+            .is_err_and(|error| matches!(error.kind(), PermissionDenied | ReadOnlyFilesystem))
     }
 
     /// Returns the directory with the code that each stage began from.

@@ -65,11 +65,11 @@ pub(super) fn create(
 
     let mut notes = vec![language_note(context, &choices)];
     apply_first_step(context, &choices.first)?;
-    notes.extend(setup::refresh_roadmap(
-        &context.workspace,
-        &context.course,
-        &context.store,
-    )?);
+    let installation = setup::refresh_roadmap(&context.workspace, &context.course, &context.store);
+    if let Some(failure) = installation.failure {
+        anyhow::bail!(failure);
+    }
+    notes.extend(installation.notes);
 
     notes.extend(
         created

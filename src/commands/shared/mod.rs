@@ -9,7 +9,7 @@ pub(crate) mod json;
 pub(crate) mod language;
 pub(crate) mod load_course;
 pub(crate) mod open;
-mod opened;
+pub(crate) mod opened;
 pub mod options;
 pub(crate) mod pager;
 pub(crate) mod progress_bar;

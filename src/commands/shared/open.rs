@@ -15,7 +15,7 @@ use backlings_workspace::setup::{self, CargoPackages};
 use backlings_workspace::{Context, Workspace, git, languages, planning, repair, update};
 
 use super::load_course;
-use super::opened::Opened;
+use super::opened::{Opened, report_failed_installation};
 use super::options::Global;
 
 /// Opens the workspace given by `--workspace`, or the one containing the current directory.
@@ -104,11 +104,15 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     };
 
     update::rename_in_progress(&context.course, &mut context.store);
-    let mut errors = Vec::new();
     if let Err(error) = languages::open_in_languages(&mut context) {
-        errors.push(error);
+        let message = output::describe_error(&error);
+        if context.workspace.is_read_only() {
+            output::note(message);
+        } else {
+            report_failed_installation(&message);
+        }
     }
-    errors.extend(backlings_migrate::migrate(&mut context));
+    let errors = backlings_migrate::migrate(&mut context);
     for error in &errors {
         output::note(output::describe_error(error));
     }

@@ -2,10 +2,23 @@
 //! ignores are brought up to date when the command is done with it, whatever the command has changed.
 
 use std::ops::{Deref, DerefMut};
+use std::sync::atomic::{AtomicBool, Ordering};
 
-use backlings_base::logging::LogError;
 use backlings_ui::output;
 use backlings_workspace::{Context, git, rewind, setup};
+
+/// Exercises are installed before and after a command's own work, whose result can't carry the failure.
+static HAS_INSTALLATION_FAILED: AtomicBool = AtomicBool::new(false);
+
+/// Says that an installation has failed. The command goes on, but exits with 3.
+pub(super) fn report_failed_installation(message: &str) {
+    output::note(message);
+    HAS_INSTALLATION_FAILED.store(true, Ordering::Relaxed);
+}
+
+pub(crate) fn has_installation_failed() -> bool {
+    HAS_INSTALLATION_FAILED.load(Ordering::Relaxed)
+}
 
 /// The context is only absent while [`Self::into_inner`] takes it.
 pub(crate) struct Opened(Option<Context>);
@@ -50,10 +63,11 @@ impl Drop for Opened {
                 output::note(note);
             }
 
-            let notes = setup::refresh_roadmap(&context.workspace, &context.course, &context.store);
-            // A read-only workspace works with an outdated index.
-            if let Some(notes) = notes.log_error("updating ROADMAP.md") {
-                notes.iter().for_each(output::note);
+            let installation =
+                setup::refresh_roadmap(&context.workspace, &context.course, &context.store);
+            installation.notes.iter().for_each(output::note);
+            if let Some(failure) = installation.failure {
+                report_failed_installation(&failure);
             }
 
             // The command is about to exit, and freeing every exercise would take a tenth of its time.

@@ -387,7 +387,7 @@ fn write_kit(kit: &Path, files: &[KitFile]) -> std::io::Result<()> {
         if fs::read(&path).is_ok_and(|old| old == **bytes) {
             continue;
         }
-        fs_util::write(&path, bytes)?;
+        fs_util::replace(&path, bytes)?;
     }
     Ok(())
 }

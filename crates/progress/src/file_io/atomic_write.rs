@@ -4,14 +4,12 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
+use backlings_base::fs_util::TEMPORARY_SUFFIX;
 use backlings_base::logging::LogError;
 use jiff::Timestamp;
 
 use super::disk::{Disk, RealDisk, Stat};
 use crate::error::StateError;
-
-/// The suffix of temporary files.
-const TEMPORARY: &str = ".backlings-tmp";
 
 /// The age at which a temporary file is considered abandoned.
 const ABANDONED: Duration = Duration::from_secs(60);
@@ -97,7 +95,7 @@ pub(crate) fn log_unless_missing<T>(result: io::Result<T>, action: &str, path: &
 fn create_temporary(disk: &dyn Disk, folder: &Path) -> io::Result<PathBuf> {
     let mut number = 0;
     loop {
-        let name = format!(".{}-{number}{TEMPORARY}", std::process::id());
+        let name = format!(".{}-{number}{TEMPORARY_SUFFIX}", std::process::id());
         let path = folder.join(name);
         match disk.create(&path) {
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists && number < 1000 => {
@@ -113,7 +111,7 @@ fn create_temporary(disk: &dyn Disk, folder: &Path) -> io::Result<PathBuf> {
 pub(crate) fn remove_leftovers(disk: &dyn Disk, folder: &Path, age: Duration) {
     let now = SystemTime::now();
     for item in disk.list(folder).unwrap_or_default() {
-        if item.folder || !item.name.to_string_lossy().ends_with(TEMPORARY) {
+        if item.folder || !item.name.to_string_lossy().ends_with(TEMPORARY_SUFFIX) {
             continue;
         }
 

@@ -112,9 +112,7 @@ impl EffectRunner {
     /// Installs any exercises that the roadmap has gained, checks off new passes in the index, and
     /// returns any notes. This runs on a tick rather than after a verdict, so that no save waits for it.
     pub(crate) fn update_index(&self) -> Vec<String> {
-        setup::refresh_roadmap(&self.workspace, self.course(), &self.store)
-            .log_error("updating the index")
-            .unwrap_or_default()
+        setup::refresh_roadmap(&self.workspace, self.course(), &self.store).messages()
     }
 
     /// Catches up with the stored progress. Returns why the exercises have to be listed again, if
@@ -189,10 +187,8 @@ impl EffectRunner {
                 notices.push(Notice::warn(text));
             }
         }
-        // A read-only workspace works with an outdated index.
-        let notes = setup::install_roadmap(&self.workspace, &course, &self.store)
-            .log_error("writing the index");
-        notices.extend(notes.unwrap_or_default().into_iter().map(Notice::warn));
+        let installation = setup::install_roadmap(&self.workspace, &course, &self.store);
+        notices.extend(installation.messages().into_iter().map(Notice::warn));
 
         let progress = self.store.progress();
         let start = if follows_sequence {

@@ -89,7 +89,7 @@ fn random_step(rng: &mut Rng) -> Step {
 fn refresh_roadmap(learner: &Learner) {
     let context = &learner.context;
     let notes = setup::refresh_roadmap(&context.workspace, &context.course, &context.store);
-    assert_eq!(notes.unwrap(), [""; 0]);
+    assert_eq!(notes.messages(), [""; 0]);
 }
 
 #[test]

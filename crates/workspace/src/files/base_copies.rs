@@ -6,7 +6,7 @@
 use std::path::PathBuf;
 use std::{fs, io};
 
-use backlings_base::fs_util::{entries, write};
+use backlings_base::fs_util::{entries, replace};
 use backlings_course::{Exercise, File};
 use backlings_judge::formatting::is_equivalent;
 use backlings_study::interview::{neutral_file, neutral_go, neutral_python};
@@ -24,7 +24,7 @@ pub(crate) fn install_file(
     file: &File,
 ) -> io::Result<()> {
     let bytes = with_new_seed(workspace, exercise, file).bytes;
-    write(&workspace.dir(exercise).join(&file.name), &bytes)?;
+    replace(&workspace.dir(exercise).join(&file.name), &bytes)?;
     save_base_copy(workspace, exercise, file)
 }
 
@@ -34,7 +34,7 @@ pub(crate) fn save_base_copy(
     exercise: &Exercise,
     file: &File,
 ) -> io::Result<()> {
-    write(
+    replace(
         &base_path(workspace, exercise, &exercise.dir(), &file.name),
         &file.bytes,
     )

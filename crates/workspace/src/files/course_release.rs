@@ -9,7 +9,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use backlings_base::fs_util::write;
+use backlings_base::fs_util::replace;
 use backlings_course::{Bundle, Course};
 
 use crate::Workspace;
@@ -61,7 +61,7 @@ pub(crate) fn record_installed(workspace: &Workspace, course: &Course) -> anyhow
     let mut lines: Vec<&str> = text.lines().filter(|line| *line != new_line).collect();
     lines.push(&new_line);
     log::info!("recording the installed course: {new_line}");
-    write(
+    replace(
         &courses_path(workspace),
         (lines.join("\n") + "\n").as_bytes(),
     )?;

@@ -7,12 +7,13 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use backlings_base::fs_util::write;
+use backlings_base::fs_util::{replace, write};
 use backlings_base::logging::LogError;
 use backlings_course::{ContentHash, File};
 use backlings_progress::{Snapshot, StateError, Store};
 
 use super::contents::Contents;
+use super::leftovers::Writing;
 use super::overwrite::{IsUntouched, Overwrite, Saved, overwrite};
 use crate::Workspace;
 
@@ -89,7 +90,8 @@ fn save_and_write(
         let path = workspace.root().join(&file.name);
         if path.symlink_metadata().is_err() {
             log::debug!("creating {} ({why})", path.display());
-            write(&path, &file.bytes).log_error("creating a generated file");
+            let _writing = Writing::begin(workspace);
+            replace(&path, &file.bytes).log_error("creating a generated file");
         }
     }
 

@@ -15,6 +15,7 @@ use jiff::Timestamp;
 
 use super::base_copies::is_exact_neutral_stub;
 use super::contents::Contents;
+use super::leftovers::Writing;
 use super::replaced::{FormerFile, Replaced, ReplacedFiles, Version, files_hash};
 use crate::Workspace;
 
@@ -189,6 +190,7 @@ pub(super) fn overwrite(
     for name in change.delete {
         delete(&dir, name)?;
     }
+    let _writing = Writing::begin(workspace);
     for file in steps.write {
         let path = dir.join(&file.name);
         let parent = path.parent().unwrap_or(&dir);

@@ -57,7 +57,7 @@ pub fn should_offer_repository(workspace: &Workspace) -> bool {
     }
 
     // A read-only workspace could neither get a repository nor remember the answer.
-    tempfile::tempfile_in(workspace.state()).is_ok()
+    !workspace.is_read_only()
 }
 
 /// Records that the learner has decided about a repository, so that none is offered again.

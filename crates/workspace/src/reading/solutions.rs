@@ -2,7 +2,7 @@
 //! learner starts over.
 
 use anyhow::ensure;
-use backlings_base::fs_util::{self, write};
+use backlings_base::fs_util::{self, replace};
 use backlings_course::{Afterword, Course, Exercise, File, Language};
 use backlings_progress::{Progress, Store};
 use jiff::Timestamp;
@@ -144,7 +144,7 @@ pub(crate) fn reveal_solutions(
         files: files.iter().map(|file| file.name.clone()).collect(),
     })?;
     for file in files {
-        write(&workspace.root().join(file.name), file.bytes)?;
+        replace(&workspace.root().join(file.name), file.bytes)?;
     }
     Ok(())
 }

@@ -3,7 +3,7 @@
 
 use std::io;
 
-use backlings_base::fs_util::write;
+use backlings_base::fs_util::replace;
 use backlings_course::Exercise;
 use backlings_judge::editor_files::{AGENTS, MARKER, SETTINGS};
 
@@ -29,7 +29,7 @@ pub(crate) fn configure_project(workspace: &Workspace, stage: &Exercise) -> io::
         if let Some(text) = text
             && !path.exists()
         {
-            write(&path, text)?;
+            replace(&path, text)?;
         }
     }
     Ok(())

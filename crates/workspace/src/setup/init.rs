@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::anyhow;
 use backlings_base::clutter::is_new_or_empty;
 use backlings_base::exit::bail_usage;
-use backlings_base::fs_util::write;
+use backlings_base::fs_util::replace;
 use backlings_base::paths::resolved;
 use backlings_course::Course;
 use backlings_course::project::PROJECTS;
@@ -223,7 +223,7 @@ fn install_starters(
 ) -> anyhow::Result<()> {
     for starter in projects::missing_starters(workspace, course, languages.project())? {
         for (path, bytes) in starter.paths() {
-            write(&workspace.root().join(path), bytes)?;
+            replace(&workspace.root().join(path), bytes)?;
         }
         if languages.project().is_some() {
             // `reset` has to return to the same language.
@@ -235,11 +235,11 @@ fn install_starters(
 
 fn install_configuration(workspace: &Workspace, course: &Course) -> anyhow::Result<()> {
     for (path, text) in config_files(workspace) {
-        write(&workspace.root().join(path), text.as_bytes())?;
-        write(&workspace.base_root().join(path), text.as_bytes())?;
+        replace(&workspace.root().join(path), text.as_bytes())?;
+        replace(&workspace.base_root().join(path), text.as_bytes())?;
     }
 
-    write(&workspace.root().join(AGENTS), assistants::INSTRUCTIONS)?;
+    replace(&workspace.root().join(AGENTS), assistants::INSTRUCTIONS)?;
     for stage in projects::first_stages(course) {
         assistants::configure_project(workspace, stage)?;
     }

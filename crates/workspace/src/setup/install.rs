@@ -1,7 +1,8 @@
 //! Installs the versions of exercises that the workspace's [`Layout`] calls for, and those that the
 //! learner asks for. Existing files are never changed, and a version is never removed.
 
-use std::fs;
+use std::path::Path;
+use std::{fs, io};
 
 use anyhow::Context as _;
 use backlings_base::fs_util::{create_parent, write};
@@ -47,6 +48,7 @@ pub(crate) fn add_languages(
         return Ok(());
     }
     let _lock = lock(workspace);
+    let _writing = files::Writing::begin(workspace);
     files::save_layout(workspace, &new_languages)?;
 
     log::info!("installing the exercises in the learner's new languages");
@@ -92,6 +94,7 @@ pub(crate) fn install(
     }
 
     let _lock = lock(workspace);
+    let _writing = files::Writing::begin(workspace);
     for version in versions {
         log::info!("installing {}", version.dir());
         let files = files::starting_files(WorkingCopy::new(workspace, course, version))?.files;
@@ -120,32 +123,33 @@ fn lock(workspace: &Workspace) -> Option<fs::File> {
     locked.log_error("locking the workspace for an installation")
 }
 
-/// Moves a version's directory into place all at once, so that watch mode doesn't mistake its files for
-/// the learner's saves.
-fn add_directory(workspace: &Workspace, version: &Exercise, files: &[File]) -> std::io::Result<()> {
+/// Moves a new directory into place all at once, so that it is never incomplete, and so that watch mode
+/// doesn't mistake its files for the learner's saves.
+fn add_directory(workspace: &Workspace, dir: &Path, files: &[File]) -> io::Result<()> {
     let staging_dir = workspace.state().join("cache/installing");
     if staging_dir.exists() {
         fs::remove_dir_all(&staging_dir)?;
     }
     for file in files {
-        let bytes = files::with_new_seed(workspace, version, file).bytes;
-        write(&staging_dir.join(&file.name), bytes)?;
+        write(&staging_dir.join(&file.name), &file.bytes)?;
     }
 
-    let dir = workspace.dir(version);
-    create_parent(&dir)?;
+    create_parent(dir)?;
     fs::rename(staging_dir, dir)
 }
 
 fn add_files(workspace: &Workspace, version: &Exercise, files: Vec<File>) -> anyhow::Result<()> {
-    if workspace.dir(version).symlink_metadata().is_err() {
+    let dir = workspace.dir(version);
+    if dir.symlink_metadata().is_err() {
+        let with_seed = |file| files::with_new_seed(workspace, version, file);
+        let seeded_files = Vec::from_iter(files.iter().map(with_seed));
         // If this fails, the files are written one by one.
-        add_directory(workspace, version, &files).log_error("adding an exercise's directory");
+        add_directory(workspace, &dir, &seeded_files).log_error("adding an exercise's directory");
     }
 
     for file in files {
-        let path = workspace.dir(version).join(&file.name);
-        let failed = || format!("cannot install {}", workspace.display_path(&path));
+        let path = dir.join(&file.name);
+        let failed = || format!("cannot install {}", version.name);
         if matches!(Contents::of(&path), Contents::Missing) && !path.is_symlink() {
             files::install_file(workspace, version, &file).with_context(failed)?;
         } else if !files::has_base_copy(workspace, version, &file.name) {

@@ -19,7 +19,7 @@ pub use cargo::packages::{needs_registry, package_of};
 pub use go_module::GO_KIT;
 pub use init::{Created, Extent, InitOptions, check_new_dir, init};
 pub use install::{install_version, installed_exercise, open_version};
-pub use roadmap::{install_roadmap, refresh_roadmap};
+pub use roadmap::{RoadmapInstallation, install_roadmap, refresh_roadmap};
 pub use settings::{AutoOpen, Settings, create_settings, read_settings};
 pub use source_clone::SourceClone;
 pub use start_task::{add_start_task, has_start_script, record_start_command};

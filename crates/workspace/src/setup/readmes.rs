@@ -1,6 +1,6 @@
 //! Writes the READMEs of the workspace and its topics.
 
-use backlings_base::fs_util::{entries, save};
+use backlings_base::fs_util::{entries, replace};
 use backlings_course::{Course, File};
 
 use crate::Workspace;
@@ -15,7 +15,7 @@ pub(crate) fn add_readme(workspace: &Workspace) -> anyhow::Result<()> {
         .any(|stem| stem.eq_ignore_ascii_case("readme"));
     if !has_readme && !workspace.base_dir(README).exists() {
         for path in [workspace.root().join(README), workspace.base_dir(README)] {
-            save(&path, include_str!("../templates/readme.md.txt"))?;
+            replace(&path, include_str!("../templates/readme.md.txt"))?;
         }
     }
     Ok(())

@@ -6,7 +6,7 @@
 use std::path::Path;
 
 use backlings_base::attributes::set_mode;
-use backlings_base::fs_util::save;
+use backlings_base::fs_util::{replace, save};
 use backlings_progress::RealDisk;
 use serde_json::Value;
 
@@ -31,7 +31,7 @@ pub fn add_start_task(workspace: &Workspace, command: &[String]) -> anyhow::Resu
     if paths.iter().all(|path| path.symlink_metadata().is_err()) {
         let template = include_str!("../templates/tasks.json.txt");
         let text = template.replace("COMMAND", &properties(command));
-        paths.iter().try_for_each(|path| save(path, &text))?;
+        paths.iter().try_for_each(|path| replace(path, &text))?;
     }
 
     let Some(installed) = installed_command(workspace) else {
@@ -131,11 +131,12 @@ fn script_properties() -> String {
 
 fn write_scripts(workspace: &Workspace) -> anyhow::Result<()> {
     let script = workspace.root().join(SCRIPT);
-    save(&script, include_str!("../templates/start.sh.txt"))?;
+    replace(&script, include_str!("../templates/start.sh.txt"))?;
     set_mode(&script, 0o755);
 
     let windows_script = workspace.root().join(WINDOWS_SCRIPT);
-    save(&windows_script, include_str!("../templates/start.cmd.txt"))
+    replace(&windows_script, include_str!("../templates/start.cmd.txt"))?;
+    Ok(())
 }
 
 #[cfg(test)]

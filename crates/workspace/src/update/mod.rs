@@ -5,7 +5,7 @@ mod renames;
 
 use std::{fmt, fs};
 
-use backlings_base::fs_util::write;
+use backlings_base::fs_util::replace;
 use backlings_base::paths;
 use backlings_course::merge::{Merged, encode_like, merge_exercise};
 use backlings_course::{Course, Exercise, File, Language};
@@ -263,8 +263,9 @@ pub fn apply(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> any
         }
     }
 
+    let _writing = files::Writing::begin(workspace);
     for (path, text) in setup::config_files(workspace) {
-        write(&workspace.base_dir(path), text)?;
+        replace(&workspace.base_dir(path), text)?;
     }
     // Refresh all base copies, including those of files that needed no change.
     let versions = files::versions(workspace, course);

@@ -425,7 +425,7 @@ impl Computer {
         assert!(progress.review.keys().all(|name| progress.is_done(name)));
 
         assert_eq!(
-            setup::refresh_roadmap(workspace, course, store).unwrap(),
+            setup::refresh_roadmap(workspace, course, store).messages(),
             [""; 0]
         );
         let index = fs::read_to_string(workspace.root().join("ROADMAP.md")).unwrap();

@@ -21,7 +21,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 
-use backlings_base::fs_util::{entries, move_to, write};
+use backlings_base::fs_util::{entries, move_to, replace};
 use backlings_base::paths;
 use backlings_course::{Course, Exercise, File, Group};
 use backlings_progress::is_conflict_marker;
@@ -141,7 +141,7 @@ impl<'a> CargoPackages<'a> {
             self.write_joined(&[])?;
         }
         self.write_launcher(offline_packages.iter().chain(&registry_packages))?;
-        write(&self.state_gitignore(), gitignore.as_bytes())?;
+        replace(&self.state_gitignore(), gitignore.as_bytes())?;
         Ok(notes)
     }
 
@@ -238,9 +238,9 @@ impl<'a> CargoPackages<'a> {
         let manifest =
             format!("{GENERATED}\n[workspace]\nresolver = \"3\"\nmembers = {names:?}\n\n{profile}");
         let dir = self.workspace.state().join(REGISTRY_WORKSPACE);
-        write(&dir.join("Cargo.toml"), manifest.as_bytes())?;
+        replace(&dir.join("Cargo.toml"), manifest.as_bytes())?;
         if let Ok(lock) = self.course.bundle().read(GROUPS_LOCK) {
-            write(&dir.join("Cargo.lock"), &lock)?;
+            replace(&dir.join("Cargo.lock"), &lock)?;
         }
         packages.iter().try_for_each(|package| {
             self.write_package(package, REGISTRY_WORKSPACE, RELATIVE_EXERCISES)
@@ -361,7 +361,7 @@ impl<'a> CargoPackages<'a> {
             self.write_package(package, PACKAGES, &exercises)?;
             let _ = writeln!(record, "# {}", package.name);
         }
-        Ok(write(&self.joined_record(), record.as_bytes())?)
+        Ok(replace(&self.joined_record(), record.as_bytes())?)
     }
 
     /// Returns the path of the file that records which packages have joined and where the workspace
@@ -430,7 +430,7 @@ fn write_changed(path: &Path, contents: impl AsRef<[u8]>) -> std::io::Result<()>
     if Contents::of(path).is(contents.as_ref()) {
         return Ok(());
     }
-    write(path, contents)
+    replace(path, contents)
 }
 
 fn local_manifest(workspace: &Workspace) -> PathBuf {
@@ -453,7 +453,7 @@ pub(crate) fn write_manifest(
     text: String,
 ) -> anyhow::Result<Vec<String>> {
     if path != local_manifest(workspace) {
-        write(path, text.as_bytes())?;
+        replace(path, text.as_bytes())?;
         return Ok(Vec::new());
     }
 
