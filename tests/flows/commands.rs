@@ -557,22 +557,11 @@ fn the_diff_of_a_huge_file_replaces_it_entirely() {
 }
 
 #[test]
-fn an_exercise_newer_than_the_workspace_points_to_update() {
+fn an_exercise_newer_than_the_workspace_is_installed_when_it_is_opened() {
     let project = TestProject::new(&[Exercise::answer("first")]);
     project.write_course(&["first", "second"].map(Exercise::answer));
-    let commands: [&[&str]; 4] = [
-        &["run", "second"],
-        &["run", "second", "--format", "json"],
-        &["solution", "second", "--diff", "--spoil"],
-        &["check", "second"],
-    ];
-    for args in commands {
-        let output = project.run(args);
-        let text = stdout(&output) + &stderr(&output);
-        assert_eq!(output.status.code(), Some(3), "{text}");
-        assert!(text.contains("`backlings update`"), "{args:?}: {text}");
-    }
-    assert!(project.run(&["update"]).status.success());
+    project.fail(1, &["run", "second"]);
+
     fs::remove_file(project.file("second")).unwrap();
     let deleted = stderr(&project.run(&["run", "second"]));
     assert!(deleted.contains("`backlings reset second`"), "{deleted}");

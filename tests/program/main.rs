@@ -8,7 +8,6 @@
 
 mod authoring;
 mod cli;
-mod compatibility;
 mod crash;
 #[cfg(unix)]
 mod git;

@@ -94,7 +94,7 @@ const WATCH: Layers = &[
 ];
 
 const WORKSPACE: Layers = &[
-    &["judging", "legacy", "repair"],
+    &["judging", "repair"],
     &[
         "export",
         "feedback",

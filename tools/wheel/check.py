@@ -172,6 +172,8 @@ def check(exercise: Json, wheel: Backlings, cargo: Backlings) -> None:
         # Conduit's wrong answers are in Rust, so this uses the previous stage's code.
         wheel.run("reset", name, "--language=python")
     else:
+        # An exercise outside the roadmap is installed when it is opened.
+        wheel.run("show", name)
         if kind == "ticket":
             wheel.run("run", name, code=1)
         solve()

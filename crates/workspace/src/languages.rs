@@ -118,7 +118,7 @@ pub fn keep_versions(
         return Ok(());
     }
 
-    // A minimal workspace has no directory for an exercise that had no version for the learner.
+    // The workspace has no directory for an exercise that had no version for the learner.
     let course = &context.course;
     let languages = &context.store.progress().languages;
     let mut new_versions = Vec::new();

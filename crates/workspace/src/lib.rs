@@ -13,7 +13,6 @@ pub mod incidents;
 pub mod interviews;
 pub mod judging;
 pub mod languages;
-pub mod legacy;
 pub mod planning;
 pub mod projects;
 pub mod reading;

@@ -33,9 +33,6 @@ pub(super) fn print(
         let welcome = &context.course.messages().welcome;
         paragraphs.push(markdown::lines(welcome, output::page(), &style));
     }
-    if !prompt::possible() {
-        paragraphs.push(other_roadmaps(context));
-    }
     paragraphs.extend(notes.iter().map(|note| output::paragraph(note)));
 
     let overview = overview(context, then)?;
@@ -62,7 +59,7 @@ pub(super) fn print(
 }
 
 /// Names the roadmaps that the learner isn't on, if there are any.
-fn other_roadmaps(context: &Context) -> Vec<String> {
+pub(super) fn other_roadmaps(context: &Context) -> String {
     let roadmap = context.roadmap();
     let others: Vec<&str> = context
         .course
@@ -72,14 +69,14 @@ fn other_roadmaps(context: &Context) -> Vec<String> {
         .filter(|name| *name != roadmap)
         .collect();
     if others.is_empty() {
-        return Vec::new();
+        return String::new();
     }
 
     let others = others.join(", ");
-    output::paragraph(&format!(
+    format!(
         "You are on the {roadmap} roadmap. To switch to another ({others}), run \
          `backlings roadmap NAME`."
-    ))
+    )
 }
 
 /// Returns the paragraphs about the learner's interview plan and the missing servers.

@@ -10,9 +10,9 @@ pub(super) use options::Then;
 use backlings_base::exit::{Exit, UsageError};
 use backlings_course::{Course, Language};
 use backlings_report::language;
-use backlings_ui::{invocation, output, prompt};
+use backlings_ui::{invocation, output};
 use backlings_workspace::setup::{self, Extent, InitOptions, SourceClone};
-use backlings_workspace::{Context, Workspace, languages, legacy, planning};
+use backlings_workspace::{Context, Workspace, languages, planning};
 
 use super::shared::open;
 use super::shared::options::Global;
@@ -57,13 +57,20 @@ pub(super) fn create(
         roadmap: choices.roadmap.clone(),
         git: !options.no_git,
         languages: languages.clone(),
-        extent: extent(options, &choices),
+        extent: if options.minimal {
+            Extent::Languages
+        } else {
+            Extent::Roadmap
+        },
     };
     let created = setup::init(&options.dir, &course, &init)?;
     let context = &mut *open::created(created.workspace.clone(), course, global)?;
     set_up(context)?;
 
     let mut notes = vec![language_note(context, &choices)];
+    if !choices.was_roadmap_asked {
+        notes.insert(0, closing::other_roadmaps(context));
+    }
     apply_first_step(context, &choices.first)?;
     let installation = setup::refresh_roadmap(&context.workspace, &context.course, &context.store);
     if let Some(failure) = installation.failure {
@@ -78,30 +85,16 @@ pub(super) fn create(
             .map(git_repository::explain_failure),
     );
     // This comes last, so that the editor shows no changes until the learner makes one.
-    if created.git && prompt::possible() {
+    if created.git {
         notes.extend(git_repository::commit_or_explain(context));
     }
 
     closing::print(context, &created, &options.dir, &notes, then)
 }
 
-fn extent(options: &Options, choices: &Choices) -> Extent {
-    if choices.was_roadmap_asked && !options.minimal {
-        Extent::Roadmap
-    } else if options.minimal || prompt::possible() {
-        Extent::Languages
-    } else {
-        Extent::Course
-    }
-}
-
-/// Adds the files that depend on how backlings was started.
-fn set_up(context: &mut Context) -> anyhow::Result<()> {
-    if prompt::possible() {
-        setup::create_settings(&context.workspace)?;
-    } else {
-        legacy::install_former_versions(context)?;
-    }
+/// Adds the settings, and the task that starts backlings as it was started now.
+fn set_up(context: &Context) -> anyhow::Result<()> {
+    setup::create_settings(&context.workspace)?;
 
     let command = invocation::task_command(context.workspace.root());
     setup::add_start_task(&context.workspace, &command)?;

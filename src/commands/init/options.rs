@@ -26,8 +26,7 @@ pub struct Options {
     /// Don't initialize a Git repository
     #[arg(long)]
     pub(super) no_git: bool,
-    /// Install all exercises in your languages, even outside your roadmap, and others when you open
-    /// them [default if interactive with --roadmap]
+    /// Install every exercise in your languages, instead of only those on your roadmap
     #[arg(long)]
     pub(super) minimal: bool,
 }
@@ -50,7 +49,6 @@ impl Options {
     pub(crate) fn suggested() -> Self {
         Self {
             roadmap: Some("junior".into()),
-            minimal: true,
             ..Self::default()
         }
     }

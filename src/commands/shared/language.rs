@@ -7,7 +7,7 @@ use backlings_progress::Languages;
 use backlings_report::language::about_problems;
 use backlings_study::problem_language;
 use backlings_ui::{output, prompt};
-use backlings_workspace::{Context, languages, legacy};
+use backlings_workspace::{Context, languages};
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 
 use super::open::current_dir;
@@ -23,7 +23,7 @@ pub struct LanguageOptions {
     #[arg(long, value_name = "NAME", add = candidates(&Language::KNOWN))]
     language: Option<String>,
     /// With --language go, the language of the exercises that don't exist in Go: python, rust or none
-    /// [default: none if interactive, otherwise python]
+    /// [default: none]
     #[arg(long, value_name = "NAME", requires = "language", add = candidates(&[Language::Rust, Language::Python]))]
     problem_language: Option<String>,
 }
@@ -106,9 +106,7 @@ impl LanguageOptions {
         }
 
         let has_second = accepted.len() > 1;
-        // A script that names only Go has always been given a second language.
-        let first_is_enough =
-            candidates.contains(&first) || (prompt::possible() && has_problems(course, first));
+        let first_is_enough = candidates.contains(&first) || has_problems(course, first);
         if has_second || first_is_enough {
             return Ok(SecondLanguage::Declined);
         }
@@ -157,9 +155,6 @@ pub(crate) fn switch(
 
     let notes = languages::choose(context, choice)?;
     sentences.extend(notes);
-    if !prompt::possible() {
-        legacy::install_former_versions(context)?;
-    }
 
     let message = sentences.join(" ");
     match format {

@@ -16,7 +16,7 @@ impl Course {
         Ok(escape_controls(&text).into_owned())
     }
 
-    /// Returns whether a provided file stays out of minimal workspaces, because it shows what is
+    /// Returns whether a provided file stays out of workspaces, because it shows what is
     /// coming. A stub that refers to the file needs it.
     pub fn withholds(&self, exercise: &Exercise, name: &str) -> bool {
         let stub = || self.bundle().text(&exercise.main_path());

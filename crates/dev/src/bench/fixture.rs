@@ -179,10 +179,15 @@ fn exercise(dir: &Path, topic: &str, name: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Creates a workspace for a course.
+/// Creates a workspace with all of a course's exercises.
 pub(super) fn workspace(dir: &Path, course: &Course) -> anyhow::Result<Workspace> {
     let options = InitOptions::for_roadmap(FULL_ROADMAP);
-    Ok(setup::init(dir, course, &options)?.workspace)
+    let workspace = setup::init(dir, course, &options)?.workspace;
+
+    for exercise in course.exercises() {
+        setup::install_version(&workspace, course, exercise)?;
+    }
+    Ok(workspace)
 }
 
 /// Marks every exercise as done and adds its current source to the pass cache.

@@ -11,11 +11,14 @@ use backlings_course::{Exercise, File};
 use backlings_judge::formatting::is_equivalent;
 use backlings_study::interview::{neutral_file, neutral_go, neutral_python};
 
-use super::layout::is_forwarder;
+use super::contents::Contents;
 use super::seed::with_new_seed;
 use crate::{WorkingCopy, Workspace};
 
 pub(crate) const TESTS: &str = "tests.rs";
+
+/// The directory of the forwarders' base copies.
+const FORWARDERS: &str = "forwarders";
 
 /// Writes a course file into a new workspace and saves it as the base copy.
 pub(crate) fn install_file(
@@ -34,24 +37,35 @@ pub(crate) fn save_base_copy(
     exercise: &Exercise,
     file: &File,
 ) -> io::Result<()> {
-    replace(
-        &base_path(workspace, exercise, &exercise.dir(), &file.name),
-        &file.bytes,
-    )
+    let own_path = workspace.base_dir(&exercise.dir()).join(&file.name);
+    if !exercise.is_from_python_kit(&file.name) {
+        return replace(&own_path, &file.bytes);
+    }
+
+    let shared_path = workspace.base_dir(FORWARDERS).join(&file.name);
+    if !Contents::of(&shared_path).is(&file.bytes) {
+        replace(&shared_path, &file.bytes)?;
+    }
+    if own_path.exists() {
+        fs::remove_file(own_path)?;
+    }
+    Ok(())
 }
 
 /// Returns the path of the base copy of a file, if the exercise is installed in `dir`. The
-/// forwarders are the same in every exercise, so they share theirs.
+/// forwarders are the same in every exercise, so they share theirs. An exercise that has the whole
+/// module instead has its own base copy, until the module is updated to a forwarder.
 pub(crate) fn base_path(
     workspace: &Workspace,
     exercise: &Exercise,
     dir: &str,
     name: &str,
 ) -> PathBuf {
-    let is_shared = is_forwarder(workspace, exercise, name);
-    workspace
-        .base_dir(if is_shared { "forwarders" } else { dir })
-        .join(name)
+    let own_path = workspace.base_dir(dir).join(name);
+    if exercise.is_from_python_kit(name) && !own_path.exists() {
+        return workspace.base_dir(FORWARDERS).join(name);
+    }
+    own_path
 }
 
 pub(crate) fn has_base_copy(workspace: &Workspace, exercise: &Exercise, name: &str) -> bool {

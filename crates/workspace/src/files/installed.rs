@@ -42,10 +42,9 @@ pub(crate) fn can_install(workspace: &Workspace, course: &Course, version: &Exer
     is_left_out(workspace, version) && !is_renamed()
 }
 
-/// Returns whether this is a minimal workspace that doesn't have a version yet.
+/// Returns whether the workspace doesn't have a version yet.
 pub(crate) fn is_left_out(workspace: &Workspace, version: &Exercise) -> bool {
-    let layout = layout(workspace);
-    layout != Layout::Full && !is_installed(workspace, &layout, version)
+    !is_installed(workspace, &layout(workspace), version)
 }
 
 /// Every command does this for every exercise, so it checks only the file that is installed last.
@@ -61,7 +60,6 @@ pub(crate) fn missing_versions<'c>(workspace: &Workspace, course: &'c Course) ->
     let layout = layout(workspace);
     let is_missing = |it: &&Exercise| {
         layout.includes(it.language())
-            && !layout.always_has(it)
             && !is_installed(workspace, &layout, it)
             && workspace.base_dir(&it.shared_dir()).is_dir()
     };
@@ -83,8 +81,7 @@ pub(crate) fn versions_in(
     let belongs = |version: &&Exercise| {
         let subdirectory = version.subdirectory().unwrap_or_default();
         let base = workspace.base_dir(shared_dir).join(subdirectory);
-        layout.always_has(version)
-            || (version.language() == exercise.language() && layout.includes(version.language()))
+        (version.language() == exercise.language() && layout.includes(version.language()))
             || entries(&base).iter().any(|it| is_course_file(it))
     };
 

@@ -15,51 +15,54 @@ use serde::{Deserialize, Serialize};
 
 use crate::Workspace;
 
-/// The name of the file, among the base copies, that makes a workspace a minimal one.
+/// The name of the file, among the base copies, that stores the [`Layout`].
 pub const LAYOUT_FILE: &str = "minimal.toml";
 
-/// How much of the course a workspace contains. This is chosen when the workspace is created.
-#[derive(Clone, PartialEq)]
-pub(crate) enum Layout {
-    /// Every exercise and the cargo packages, whatever the learner's languages are.
-    Full,
-    /// Only the learner's languages, and the versions that they have asked for.
-    Minimal(MinimalLayout),
-}
-
-/// What a minimal workspace installs. No language is ever removed.
+/// What a workspace installs. No language is ever removed.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct MinimalLayout {
+pub(crate) struct Layout {
     /// The languages that the learner has accepted at some point.
     accepted: BTreeSet<Language>,
     /// The languages that the workspace is configured for, even if only one exercise uses them.
-    pub(crate) configured: BTreeSet<Language>,
+    configured: BTreeSet<Language>,
     /// Whether an exercise is left out until it is [required](super::required) or opened, even in
     /// those languages.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     on_demand: bool,
 }
 
-impl MinimalLayout {
-    pub(crate) fn on_demand() -> Self {
-        Self {
-            on_demand: true,
+impl Layout {
+    pub(crate) fn new(languages: &Languages, on_demand: bool) -> Self {
+        let empty = Self {
+            on_demand,
             ..Self::default()
+        };
+        empty.with(languages)
+    }
+
+    /// Returns the layout of a workspace that doesn't store one.
+    fn with_every_language() -> Self {
+        Self {
+            accepted: Language::KNOWN.into(),
+            configured: Language::KNOWN.into(),
+            on_demand: false,
         }
     }
 
-    /// A corrupted file has no languages, so the next command adds the learner's again.
+    /// A corrupted or merged file accepts no languages, so the next command adds the learner's again.
     fn parse(text: &str) -> Self {
         if let Some(layout) = toml::from_str(text).log_error("parsing the layout") {
             return layout;
         }
 
         // Git repeats a key if two computers have added different languages.
-        let our_side = toml_sides(text).and_then(|[ours, _]| toml::from_str::<Self>(&ours).ok());
-        Self {
-            on_demand: our_side.is_some_and(|it| it.on_demand),
-            ..Self::default()
+        let mut merged = Self::default();
+        for side in toml_sides(text).into_iter().flatten() {
+            let side: Self = toml::from_str(&side).unwrap_or_default();
+            merged.configured.extend(side.configured);
+            merged.on_demand |= side.on_demand;
         }
+        merged
     }
 
     /// Adds the learner's languages.
@@ -69,33 +72,20 @@ impl MinimalLayout {
         self.configured.extend(languages.project());
         self
     }
-}
 
-impl Layout {
     pub(crate) fn is_on_demand(&self) -> bool {
-        matches!(self, Self::Minimal(it) if it.on_demand)
+        self.on_demand
     }
 
     /// Returns whether the workspace's exercises get their selected version in this language without
     /// being asked for it.
     pub(crate) fn includes(&self, language: Language) -> bool {
-        match self {
-            Self::Full => true,
-            Self::Minimal(it) => language == Language::Any || it.accepted.contains(&language),
-        }
-    }
-
-    /// Returns whether a version is installed even if it has never been selected.
-    pub(super) fn always_has(&self, version: &Exercise) -> bool {
-        *self == Self::Full && version.subdirectory().is_none()
+        language == Language::Any || self.accepted.contains(&language)
     }
 
     /// Returns whether the workspace has the settings and shared files for a language.
     pub(crate) fn is_configured_for(&self, language: Language) -> bool {
-        match self {
-            Self::Full => true,
-            Self::Minimal(it) => it.configured.contains(&language),
-        }
+        self.configured.contains(&language)
     }
 
     pub(crate) fn has_cargo(&self) -> bool {
@@ -107,7 +97,7 @@ impl Layout {
     /// `tests.rs` of a SQL exercise, and to the modules that only the shared Python kit imports.
     pub(super) fn omits(&self, version: &Exercise, name: &str) -> bool {
         let is_helper_part = version.is_from_python_kit(name) && HELPER_PARTS.contains(&name);
-        if version.hides(name) || (is_helper_part && *self != Self::Full) {
+        if version.hides(name) || is_helper_part {
             return true;
         }
         let tests = version.runner().language();
@@ -120,15 +110,17 @@ impl Layout {
 
 pub(crate) fn layout(workspace: &Workspace) -> Layout {
     match fs::read(layout_path(workspace)) {
-        Ok(bytes) => Layout::Minimal(MinimalLayout::parse(&decode_lossy(&bytes))),
-        Err(error) if matches!(error.kind(), NotFound | NotADirectory) => Layout::Full,
-        Err(_) => Layout::Minimal(MinimalLayout::default()),
+        Ok(bytes) => Layout::parse(&decode_lossy(&bytes)),
+        Err(error) if matches!(error.kind(), NotFound | NotADirectory) => {
+            Layout::with_every_language()
+        }
+        Err(_) => Layout::default(),
     }
 }
 
 /// Returns whether a workspace whose [`LAYOUT_FILE`] has this text installs its exercises on demand.
 pub fn installs_on_demand(text: &str) -> bool {
-    MinimalLayout::parse(text).on_demand
+    Layout::parse(text).on_demand
 }
 
 /// Returns whether the workspace installs its exercises on demand.
@@ -136,8 +128,7 @@ pub fn is_on_demand(workspace: &Workspace) -> bool {
     layout(workspace).is_on_demand()
 }
 
-/// Marks the workspace as a minimal one.
-pub(crate) fn save_layout(workspace: &Workspace, layout: &MinimalLayout) -> anyhow::Result<()> {
+pub(crate) fn save_layout(workspace: &Workspace, layout: &Layout) -> anyhow::Result<()> {
     let path = layout_path(workspace);
     let text = toml::to_string(layout)?;
 
@@ -145,13 +136,16 @@ pub(crate) fn save_layout(workspace: &Workspace, layout: &MinimalLayout) -> anyh
     Ok(write_atomically(&path, text.as_bytes())?)
 }
 
-fn layout_path(workspace: &Workspace) -> PathBuf {
-    workspace.base_dir(LAYOUT_FILE)
+/// Adds the languages of these versions to those that the workspace is configured for.
+pub(crate) fn configure_for(workspace: &Workspace, versions: &[&Exercise]) -> anyhow::Result<()> {
+    let mut layout = layout(workspace);
+    let written = versions.iter().filter_map(|it| it.needs().writes);
+    layout.configured.extend(written);
+    save_layout(workspace, &layout)
 }
 
-/// Returns whether a provided file only imports the module from the [shared kit](python_kit).
-pub(crate) fn is_forwarder(workspace: &Workspace, version: &Exercise, name: &str) -> bool {
-    version.is_from_python_kit(name) && layout_path(workspace).exists()
+fn layout_path(workspace: &Workspace) -> PathBuf {
+    workspace.base_dir(LAYOUT_FILE)
 }
 
 #[cfg(test)]
@@ -159,22 +153,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_minimal_workspace_stays_minimal_if_its_layout_is_unreadable() {
+    fn only_a_missing_layout_has_every_language() {
         let dir = tempfile::tempdir().unwrap();
         let workspace = Workspace::at(dir.path());
-        assert!(layout(&workspace) == Layout::Full);
+        assert!(layout(&workspace).includes(Language::Go));
         fs::create_dir_all(layout_path(&workspace)).unwrap();
-        assert!(layout(&workspace) != Layout::Full);
+        assert!(!layout(&workspace).includes(Language::Go));
     }
 
     #[test]
-    fn installing_on_demand_is_optional_and_survives_a_merge() {
-        let released = "accepted = [\"rust\"]\nconfigured = [\"rust\"]\n";
-        let layout = MinimalLayout::parse(released);
-        assert!(!layout.on_demand);
-        assert_eq!(toml::to_string(&layout).unwrap(), released);
+    fn a_merge_keeps_the_settings_of_both_computers() {
+        let ours = "accepted = [\"rust\"]\nconfigured = [\"rust\"]\n";
+        assert!(!Layout::parse(ours).on_demand);
 
-        let merged = format!("{released}configured = [\"go\"]\non_demand = true\n");
-        assert!(MinimalLayout::parse(&merged) == MinimalLayout::on_demand());
+        let merged = Layout::parse(&format!("{ours}configured = [\"go\"]\non_demand = true\n"));
+        assert!(merged.on_demand);
+        assert_eq!(merged.configured, [Language::Rust, Language::Go].into());
     }
 }

@@ -46,7 +46,7 @@ pub(crate) use generated::{
 pub(crate) use installed::{
     can_install, is_installed, is_left_out, missing_versions, versions, versions_in,
 };
-pub(crate) use layout::{Layout, MinimalLayout, is_forwarder, layout, save_layout};
+pub(crate) use layout::{Layout, configure_for, layout, save_layout};
 pub(crate) use leftovers::{Writing, remove_leftovers};
 pub(crate) use originals::{StartingFiles, course_files, starting_files};
 pub(crate) use overwrite::{EDITED_TESTS, FORMATTING, delete, failed, snapshot_entries};

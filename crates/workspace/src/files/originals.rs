@@ -2,12 +2,12 @@
 
 use backlings_course::{Course, CourseError, Exercise, File};
 
-use super::base_copies::{base_copy, has_base_copy};
+use super::base_copies::base_copy;
 use super::course_release::is_newer_than;
-use super::layout::{Layout, is_forwarder, layout};
+use super::layout::layout;
 use crate::{WorkingCopy, Workspace};
 
-/// The directory of a minimal workspace that contains the Python kit.
+/// The directory of a workspace that contains the Python kit.
 pub const PYTHON_KIT: &str = "python_kit";
 
 /// An exercise's files before the learner's changes.
@@ -27,13 +27,13 @@ pub(crate) fn course_files(
     let layout = layout(workspace);
 
     files.retain(|file| {
-        let is_omitted = layout.omits(version, &file.name)
-            || (layout != Layout::Full && course.withholds(version, &file.name));
-        !is_omitted || has_base_copy(workspace, version, &file.name)
+        let is_omitted = layout.omits(version, &file.name) || course.withholds(version, &file.name);
+        // A shared base copy would only show that another exercise has the file.
+        !is_omitted || workspace.base_dir(&version.dir()).join(&file.name).exists()
     });
 
     for file in &mut files {
-        if is_forwarder(workspace, version, &file.name) {
+        if version.is_from_python_kit(&file.name) {
             file.bytes = forwarder(&file.name);
         }
     }

@@ -14,7 +14,7 @@ use super::layout::layout;
 use crate::Workspace;
 
 /// Returns the versions that the learner's choices require, and that the workspace has never had.
-/// Other layouts have none, because their exercises don't depend on those choices.
+/// A workspace that has all of its languages' exercises has none, because they don't depend on those choices.
 pub(crate) fn required_versions<'c>(
     workspace: &Workspace,
     course: &'c Course,

@@ -42,7 +42,7 @@ fn try_restore(copy: WorkingCopy<'_>, store: &mut Store) -> anyhow::Result<Vec<S
 
     let has_forwarders = files
         .iter()
-        .any(|file| files::is_forwarder(workspace, exercise, &file.name));
+        .any(|file| exercise.is_from_python_kit(&file.name));
     if has_forwarders {
         notes.extend(setup::install_python_kit(workspace, course)?);
     } else if exercise.runner() == Runner::Go {

@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use backlings_base::fs_util::write;
+use backlings_base::fs_util::replace;
 use backlings_course::merge::merge_config;
 use backlings_course::{File, Language, Runner};
 use backlings_judge::editor_files::SETTINGS;
@@ -177,7 +177,7 @@ pub(super) fn update_config_files(workspace: &Workspace) -> anyhow::Result<()> {
             let file = File::new(path, change.into_contents());
             write_config_file(workspace, file)?;
         }
-        write(&workspace.base_dir(path), text)?;
+        replace(&workspace.base_dir(path), text)?;
     }
     Ok(())
 }

@@ -19,7 +19,7 @@ use super::config_files::config_files;
 use super::go_module::GO_KIT;
 use super::install::install_shared_files;
 use super::readmes::{README, add_readme, install_topic_readmes};
-use crate::files::{self, MinimalLayout, PYTHON_KIT};
+use crate::files::{self, Layout, PYTHON_KIT};
 use crate::git::{create_repository_if_needed, record_repository_choice};
 use crate::planning::{self, INDEX};
 use crate::projects::{self, StartsDir};
@@ -28,8 +28,6 @@ use crate::{STATE, Workspace, answers};
 /// How much of the course a new workspace has. Whatever it lacks is installed when it is opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Extent {
-    /// Every exercise.
-    Course,
     /// The exercises in the learner's languages.
     Languages,
     /// The exercises that the learner's roadmap and other choices require.
@@ -50,13 +48,13 @@ pub struct InitOptions {
 }
 
 impl InitOptions {
-    /// Returns the options for a full workspace in the default language, without a git repository.
+    /// Returns the options for every exercise in the default language, without a git repository.
     pub fn for_roadmap(roadmap: &str) -> Self {
         Self {
             roadmap: roadmap.into(),
             git: false,
             languages: Languages::default(),
-            extent: Extent::Course,
+            extent: Extent::Languages,
         }
     }
 
@@ -158,14 +156,8 @@ fn clean_up(dir: &Path) {
 fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Created, anyhow::Error> {
     let workspace = Workspace::at(dir);
     let languages = &options.languages;
-    let minimal_layout = match options.extent {
-        Extent::Course => None,
-        Extent::Languages => Some(MinimalLayout::default()),
-        Extent::Roadmap => Some(MinimalLayout::on_demand()),
-    };
-    if let Some(layout) = minimal_layout {
-        files::save_layout(&workspace, &layout.with(languages))?;
-    }
+    let layout = Layout::new(languages, options.extent == Extent::Roadmap);
+    files::save_layout(&workspace, &layout)?;
 
     install_exercises(&workspace, course, options)?;
     install_starters(&workspace, course, languages)?;
@@ -208,12 +200,13 @@ fn install_exercises(
 
     let versions = files::versions(workspace, course);
     let required = files::required_versions(workspace, course, &progress, &Activity::default());
-    for version in versions.iter().chain(required) {
+    let versions = Vec::from_iter(versions.iter().chain(required));
+    for version in &versions {
         for file in files::course_files(workspace, course, version)? {
             files::install_file(workspace, version, &file)?;
         }
     }
-    Ok(())
+    files::configure_for(workspace, &versions)
 }
 
 fn install_starters(

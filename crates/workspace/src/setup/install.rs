@@ -1,4 +1,4 @@
-//! Installs the versions of exercises that the workspace's [`Layout`] calls for, and those that the
+//! Installs the versions of exercises that the workspace's [`files::Layout`] calls for, and those that the
 //! learner asks for. Existing files are never changed, and a version is never removed.
 
 use std::path::Path;
@@ -15,7 +15,7 @@ use super::config_files::update_config_files;
 use super::go_module::install_go_module;
 use super::python_kit::install_python_kit;
 use super::readmes::install_topic_readmes;
-use crate::files::{self, Contents, Layout};
+use crate::files::{self, Contents};
 use crate::{Context, WorkingCopy, Workspace, answers};
 
 /// Installs the versions that are selected in `course` and that the workspace has never had. An
@@ -34,25 +34,22 @@ pub(crate) fn install_selected_versions(
     )
 }
 
-/// Adds the learner's new languages to a minimal workspace, with their exercises and settings.
+/// Adds the learner's new languages to the workspace, with their exercises and settings.
 pub(crate) fn add_languages(
     workspace: &Workspace,
     course: &Course,
     progress: &Progress,
 ) -> anyhow::Result<()> {
-    let Layout::Minimal(old_languages) = files::layout(workspace) else {
-        return Ok(());
-    };
-    let new_languages = old_languages.clone().with(&progress.languages);
-    if new_languages == old_languages || files::is_newer_than(workspace, course) {
+    let old_layout = files::layout(workspace);
+    let layout = old_layout.clone().with(&progress.languages);
+    if layout == old_layout || files::is_newer_than(workspace, course) {
         return Ok(());
     }
     let _lock = lock(workspace);
     let _writing = files::Writing::begin(workspace);
-    files::save_layout(workspace, &new_languages)?;
+    files::save_layout(workspace, &layout)?;
 
     log::info!("installing the exercises in the learner's new languages");
-    let layout = Layout::Minimal(new_languages);
     let renamed = files::renamed(workspace, course);
     for version in &files::versions(workspace, course) {
         // A renamed exercise is already there under its old name.
@@ -101,17 +98,12 @@ pub(crate) fn install(
         add_files(workspace, version, files)?;
     }
 
-    if let Layout::Minimal(mut languages) = files::layout(workspace)
-        && !files::is_newer_than(workspace, course)
-    {
-        let written = versions.iter().filter_map(|it| it.needs().writes);
-        languages.configured.extend(written);
-        files::save_layout(workspace, &languages)?;
-        configure(workspace, course)?;
-    } else if versions.iter().any(|it| it.runner() == Runner::Go) {
-        install_go_module(workspace, course)?;
+    if files::is_newer_than(workspace, course) {
+        return Ok(());
     }
-    Ok(())
+
+    files::configure_for(workspace, versions)?;
+    configure(workspace, course)
 }
 
 /// Waits for any other installation, because watch mode follows a new roadmap while the command that
@@ -186,7 +178,6 @@ pub(crate) fn install_shared_files(
                 packages.install_kit()?;
                 notes.extend(packages.write_packages(old_packages)?);
             }
-            Runner::Python if layout == Layout::Full => {}
             Runner::Python => notes.extend(install_python_kit(workspace, course)?),
             Runner::Go => notes.extend(install_go_module(workspace, course)?),
         }

@@ -1,4 +1,4 @@
-//! The single copy of the Python kit in a minimal workspace.
+//! The single copy of the Python kit in a workspace.
 //!
 //! Python looks for `practice` and `prelude` next to the file that imports them, so each exercise
 //! has a *forwarder* of a few lines for each module that it imports. Symbolic links wouldn't survive

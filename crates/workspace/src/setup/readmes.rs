@@ -3,8 +3,7 @@
 use backlings_base::fs_util::{entries, replace};
 use backlings_course::{Course, File};
 
-use crate::Workspace;
-use crate::files::{self, Layout};
+use crate::{Workspace, files};
 
 pub(super) const README: &str = "README.md";
 
@@ -26,9 +25,8 @@ pub(crate) fn install_topic_readmes(
     workspace: &Workspace,
     course: &Course,
 ) -> anyhow::Result<Vec<String>> {
-    let is_full = files::layout(workspace) == Layout::Full;
     let topics = (course.topics().iter())
-        .filter(|it| is_full || workspace.base_dir("exercises").join(it.dir()).is_dir());
+        .filter(|it| workspace.base_dir("exercises").join(it.dir()).is_dir());
     let readmes = topics.filter_map(|topic| {
         let name = format!("exercises/{}/README.md", topic.dir());
         let bytes = course.bundle().read(&name).ok()?.to_vec();

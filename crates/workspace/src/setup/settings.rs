@@ -4,7 +4,7 @@
 
 use std::io;
 
-use backlings_base::fs_util::write;
+use backlings_base::fs_util::replace;
 use toml::Value;
 
 use crate::Workspace;
@@ -112,12 +112,12 @@ pub fn read_settings(workspace: &Workspace) -> (Settings, Vec<SettingsError>) {
     }
 }
 
-/// Writes the settings of a new workspace that the learner has set up interactively.
+/// Writes the settings of a new workspace.
 ///
 /// # Errors
 /// Fails if the file can't be written.
 pub fn create_settings(workspace: &Workspace) -> io::Result<()> {
-    write(
+    replace(
         &workspace.root().join(FILE),
         include_str!("../templates/settings.toml.txt"),
     )

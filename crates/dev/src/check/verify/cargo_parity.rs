@@ -154,6 +154,7 @@ impl Checker<'_> {
         let workspace = setup::init(&dir, self.course, &options)?.workspace;
 
         for job in parity_jobs {
+            setup::install_version(&workspace, self.course, job.exercise)?;
             let group = self.course.group(job.exercise);
             CargoPackages::new(&workspace, self.course).activate(group)?;
         }

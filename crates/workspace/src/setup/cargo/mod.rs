@@ -28,7 +28,7 @@ use backlings_progress::is_conflict_marker;
 
 use super::config_files::add_exercises_member;
 use crate::Workspace;
-use crate::files::{self, Contents, Layout};
+use crate::files::{self, Contents};
 use packages::{GENERATED, LOCAL, Package, header, lists, needs_registry, packages};
 
 /// The directory of the workspace members other than `exercises`.
@@ -47,9 +47,9 @@ const LOCAL_MANIFEST: &str = "exercises/Cargo.toml";
 /// The lock file for all registry crates.
 const GROUPS_LOCK: &str = "kit/groups/Cargo.lock";
 
-/// Overrides the root `.gitignore`, which excludes the kit, so that cargo works in a clone of a
-/// full workspace without backlings.
-const TRACK_KIT: &str = "!/kit\n";
+/// Overrides the root `.gitignore`, which excludes the kit. A workspace that has this rule keeps it, or
+/// its clones would get only the part of the kit that Git already tracks.
+const TRACK_KIT: &str = "!/kit";
 
 /// An empty library, because cargo rejects both a package that has no targets and a `members` glob
 /// that matches nothing.
@@ -80,12 +80,11 @@ impl<'a> CargoPackages<'a> {
         backlings_judge::install_kit(self.course.bundle(), &self.workspace.state().join("kit"))
     }
 
-    /// Installs the kit in a clone of a minimal workspace, where Git ignores it.
+    /// Installs the kit in a clone of the workspace, because Git ignores it.
     pub(crate) fn restore_kit(&self) -> anyhow::Result<()> {
         let workspace = self.workspace;
-        let layout = files::layout(workspace);
         let is_missing =
-            layout != Layout::Full && layout.has_cargo() && !workspace.state().join("kit").exists();
+            files::layout(workspace).has_cargo() && !workspace.state().join("kit").exists();
         if is_missing && !files::is_newer_than(workspace, self.course) {
             log::info!("installing the kit, because it is missing");
             self.install_kit()?;
@@ -94,9 +93,8 @@ impl<'a> CargoPackages<'a> {
     }
 
     fn packages(&self) -> Vec<Package<'a>> {
-        let is_full = files::layout(self.workspace) == Layout::Full;
         packages(self.course, |exercise| {
-            is_full || files::has_base_copy(self.workspace, exercise, exercise.root_file())
+            files::has_base_copy(self.workspace, exercise, exercise.root_file())
         })
     }
 
@@ -107,6 +105,12 @@ impl<'a> CargoPackages<'a> {
             .packages()
             .into_iter()
             .partition(|package| package.needs_registry);
+
+        let old_gitignore = fs::read_to_string(self.state_gitignore()).unwrap_or_default();
+        let mut gitignore = String::new();
+        if old_gitignore.contains(TRACK_KIT) {
+            let _ = writeln!(gitignore, "{TRACK_KIT}");
+        }
 
         // This file is written last, so its absence means that the packages are incomplete.
         let _ = fs::remove_file(self.state_gitignore());
@@ -125,10 +129,6 @@ impl<'a> CargoPackages<'a> {
             }
         }
 
-        let mut gitignore = match files::layout(workspace) {
-            Layout::Full => TRACK_KIT.to_string(),
-            Layout::Minimal(_) => String::new(),
-        };
         if !registry_packages.is_empty() {
             self.write_registry_workspace(&registry_packages)?;
             self.write_forwarding_tests(&registry_packages)?;
