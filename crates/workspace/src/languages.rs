@@ -240,6 +240,7 @@ fn switch_starters(context: &mut Context) -> anyhow::Result<()> {
     for first in projects::first_stages(course) {
         if let Some(language) = context.store.progress().languages.project()
             && course.project_languages(first).contains(&language)
+            && !projects::is_left_out(workspace, course, first)
             && projects::project_language(workspace, first) != Some(language)
         {
             let project = ProjectCode::new(workspace, course, first);
@@ -260,7 +261,9 @@ pub fn describe_starters(context: &Context) -> Vec<String> {
     let mut switched_dirs = Vec::new();
     let mut notes = Vec::new();
     for first_stage in projects::first_stages(course) {
-        if !course.project_languages(first_stage).contains(&language) {
+        if !course.project_languages(first_stage).contains(&language)
+            || projects::is_left_out(&context.workspace, course, first_stage)
+        {
             continue;
         }
         if projects::project_language(&context.workspace, first_stage) == Some(language) {

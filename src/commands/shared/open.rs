@@ -12,7 +12,7 @@ use backlings_progress::Store;
 use backlings_ui::{invocation, output};
 use backlings_workspace::projects::{self, TicketRepository};
 use backlings_workspace::setup::{self, CargoPackages};
-use backlings_workspace::{Context, Workspace, git, languages, planning, repair, update};
+use backlings_workspace::{Context, Workspace, answers, git, languages, planning, repair, update};
 
 use super::load_course;
 use super::opened::{Opened, report_failed_installation};
@@ -92,6 +92,10 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
 
     let repair_notes = repair::repair_state(&workspace, &course, &store);
     repair_notes.iter().for_each(output::note);
+    match answers::keep_answers_in_conflicts(&workspace, &course) {
+        Ok(notes) => notes.iter().for_each(output::note),
+        Err(error) => output::note(output::describe_error(&error)),
+    }
     let recovery_notes = projects::recover_projects(&workspace, &course);
     recovery_notes.iter().for_each(output::note);
 

@@ -4,6 +4,7 @@ mod format_1;
 mod ignored_copies;
 mod stage_starts;
 mod tracked_files;
+mod two_computers;
 
 use crate::support::git::{commit, git};
 use crate::support::{TestProject, skip_without_git};

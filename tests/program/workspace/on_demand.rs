@@ -1,7 +1,8 @@
-//! Tests the workspace of an interactive setup, which starts with only the exercises of its roadmap.
+//! Tests the default workspace, which starts with only the exercises of its roadmap.
 
 use std::fs;
 
+use backlings_base::fs_util::list_files;
 use backlings_progress::Store;
 
 use super::fixture::two_groups;
@@ -43,7 +44,7 @@ fn course() -> TestProject {
 
 fn workspace() -> TestProject {
     let project = course();
-    set_up(&project, &[], &["Which roadmap?"]);
+    assert!(project.init(&["--roadmap=short"]).status.success());
     project
 }
 
@@ -70,16 +71,51 @@ fn assert_installed(project: &TestProject, expected: &[&str]) {
 }
 
 #[test]
-fn only_a_setup_that_asks_for_the_roadmap_leaves_out_the_other_exercises() {
-    assert_installed(&workspace(), &["first"]);
+fn init_creates_the_same_files_with_and_without_a_terminal() {
+    let files = |project: &TestProject| {
+        let mut names = list_files(&project.workspace(), |name| name == "cache").unwrap();
+        names.sort();
+        names
+    };
 
-    let named = course();
-    set_up(&named, &["--roadmap=short"], &[]);
-    assert_installed(&named, &NAMES);
+    let asked = course();
+    set_up(&asked, &[], &["Which roadmap?"]);
+    assert_installed(&asked, &["first"]);
 
-    let minimal = course();
-    set_up(&minimal, &["--minimal"], &["Which roadmap?"]);
-    assert_installed(&minimal, &NAMES);
+    for (options, expected) in [
+        (&["--roadmap=short"][..], &NAMES[..1]),
+        (&["--roadmap=short", "--minimal"], &NAMES),
+    ] {
+        let in_terminal = course();
+        set_up(&in_terminal, options, &[]);
+        let in_script = course();
+        assert!(in_script.init(options).status.success());
+
+        assert_eq!(files(&in_terminal), files(&in_script));
+        assert_installed(&in_script, expected);
+    }
+}
+
+#[test]
+fn a_project_is_installed_in_the_learners_language_when_it_is_opened() {
+    let project = TestProject::official(&["--language=python", "--roadmap=junior"]);
+    let dir = project.workspace().join("projects/raftkv");
+    assert!(project.workspace().join("projects/conduit").is_dir());
+
+    for command in ["roadmap --language go", "update", "reset --all -y", "list"] {
+        project.succeed(&Vec::from_iter(command.split(' ')));
+        assert!(!dir.exists(), "{command}");
+    }
+
+    project.succeed(&["show", "raftkv_election"]);
+    assert!(dir.join("go.mod").exists() && dir.join("AGENTS.md").exists());
+
+    // As with an exercise, only `update` and `reset` bring back one that was deleted.
+    fs::remove_dir_all(&dir).unwrap();
+    project.succeed(&["show", "raftkv_election"]);
+    assert!(!dir.exists());
+    project.succeed(&["update"]);
+    assert!(dir.join("go.mod").exists());
 }
 
 #[test]
@@ -244,4 +280,39 @@ fn git_merges_what_two_computers_have_installed() {
     let args = ["metadata", "--no-deps", "--format-version", "1"];
     succeeds(program("cargo", &project.workspace(), &args));
     assert_installed(&project, &NAMES);
+}
+
+/// Runs a command that can't write a file of more than 32 KiB, as on a disk that is nearly full.
+fn run_with_little_space(project: &TestProject, args: &[&str]) -> std::process::Output {
+    let script = "trap '' XFSZ; ulimit -f 64; exec \"$@\"";
+    let shell = ["-c", script, "sh", env!("CARGO_BIN_EXE_backlings")];
+    let mut command = project.command_with("sh".as_ref(), &[&shell, args].concat());
+    command.output().unwrap()
+}
+
+#[test]
+fn a_failed_installation_says_so_and_leaves_nothing_half_written() {
+    for args in [["show", "second"], ["roadmap", "full"]] {
+        let project = course();
+        let stub_path = project
+            .course_dir()
+            .join("exercises/01_basics/second/second.rs");
+        let stub = fs::read_to_string(&stub_path).unwrap() + &"// More.\n".repeat(10_000);
+        write(&stub_path, &stub);
+        assert!(project.init(&["--roadmap=short"]).status.success());
+
+        let output = run_with_little_space(&project, &args);
+        let error = stderr(&output);
+        assert_eq!(output.status.code(), Some(3), "{args:?}: {error}");
+        assert!(error.contains("cannot install second"), "{error}");
+        assert!(
+            fs::read_dir(project.folder("second"))
+                .unwrap()
+                .next()
+                .is_none()
+        );
+
+        project.succeed(&["show", "second"]);
+        assert_eq!(fs::read_to_string(project.file("second")).unwrap(), stub);
+    }
 }

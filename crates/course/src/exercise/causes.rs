@@ -3,17 +3,21 @@
 //! The seed is one of the learner's files, so the judge, `grade`, cargo and snapshots all see the
 //! same one. It isn't stored in the course. Each cause has a solution directory of its own.
 
+use std::ops::Range;
+
 use backlings_base::encoding::decode_lossy;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::{Exercise, ExerciseKind};
-use crate::{File, is_name};
+use crate::{ContentHash, File, is_name};
 
 /// The name of the file that holds the seed.
 pub const SEED: &str = "seed.txt";
 /// How the name of a wrong answer starts if it is another cause's solution. The name of a diff
 /// can't contain a hyphen.
 pub const OTHER_FIX: &str = "fix-for-";
+
+const SEEDS: Range<u64> = 100_000_000..1_000_000_000;
 
 /// An incident's possible causes. The list is empty if it always has the same one.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
@@ -136,11 +140,17 @@ impl Exercise {
         (seed % self.causes().len() as u64) as usize
     }
 
+    /// Returns a seed that depends only on `key` and the exercise's name.
+    pub fn derive_seed(&self, key: &[u8]) -> File {
+        let hash = ContentHash::of([(self.name.as_str(), key)]);
+        seed_file(SEEDS.start + hash.to_small_int())
+    }
+
     /// Returns a random seed whose cause differs from that of the `previous` seed.
     pub fn draw_seed(&self, previous: Option<&[u8]>) -> File {
         let previous = previous.and_then(parse_seed).map(|it| self.cause_of(it));
         loop {
-            let seed = fastrand::u64(100_000_000..1_000_000_000);
+            let seed = fastrand::u64(SEEDS);
             if Some(self.cause_of(seed)) != previous {
                 return seed_file(seed);
             }

@@ -114,7 +114,7 @@ impl Course {
     }
 
     /// Returns the first stage of the project of `exercise`, whose directory has the starters.
-    pub(super) fn first_stage<'a>(&'a self, exercise: &'a Exercise) -> &'a Exercise {
+    pub fn first_stage<'a>(&'a self, exercise: &'a Exercise) -> &'a Exercise {
         let first = self.regression_stages(exercise).first().copied();
         first.unwrap_or(exercise)
     }

@@ -1,11 +1,13 @@
 //! Finds the learner's answer to an exercise: whether they have started it, in which version, and
 //! which part they are at.
 
+mod conflicts;
 mod current_part;
 mod edited_version;
 mod inactive;
 mod started;
 
+pub use conflicts::keep_answers_in_conflicts;
 pub use current_part::current_part;
 pub use edited_version::{
     ignored_version_note, select_working_version, version_note, version_to_judge,

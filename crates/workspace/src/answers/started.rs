@@ -4,13 +4,17 @@ use backlings_course::{Course, Exercise, File};
 use backlings_judge::Sources;
 use backlings_judge::formatting::is_equivalent;
 
-use crate::projects::{ProjectCode, TicketRepository};
+use crate::projects::{self, ProjectCode, TicketRepository};
 use crate::{Context, WorkingCopy, Workspace, files};
 
 /// Returns whether this version's code differs from what it began from, or can't be read.
 pub fn has_changes(context: &Context, version: &Exercise) -> bool {
-    // A stage's code is in its project, which is there from the start.
-    if !version.is_stage() && files::is_left_out(&context.workspace, version) {
+    let is_left_out = if version.is_stage() {
+        projects::is_left_out(&context.workspace, &context.course, version)
+    } else {
+        files::is_left_out(&context.workspace, version)
+    };
+    if is_left_out {
         return false;
     }
     if TicketRepository::of(context, version).is_some_and(|ticket| ticket.is_new()) {

@@ -55,4 +55,4 @@ pub(crate) use replaced::{
     is_plain_path,
 };
 pub(crate) use required::required_versions;
-pub(crate) use seed::{read_seed, with_new_seed};
+pub(crate) use seed::{first_seed, read_seed, with_new_seed};

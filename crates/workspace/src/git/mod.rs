@@ -2,6 +2,7 @@
 //! keeps copies of secrets out of it, and notices when Git has changed the files.
 
 mod checkout;
+mod conflicts;
 mod copies;
 mod ignore_files;
 mod ignored_copies;
@@ -17,5 +18,6 @@ pub use repository::{
 };
 
 pub(crate) use checkout::wrote_last;
+pub(crate) use conflicts::{Conflicts, Side};
 pub(crate) use merged_edits::{MergedEdit, dismiss_merged_edits, merged_edits};
 pub(crate) use repository::create_repository_if_needed;

@@ -11,8 +11,9 @@ pub const LOCAL_FILES: &str = "/ROADMAP.md\n\
     /.backlings/mocks/**/*.bak\n\
     /.backlings/*.merged-*\n";
 
-/// Two computers may have installed different exercises. The next command writes this file again.
-pub(crate) const ON_DEMAND_MERGES: &str = "/exercises/Cargo.toml merge=union\n";
+/// Two computers may have installed different exercises and languages.
+pub(crate) const INSTALLATION_MERGES: &str =
+    "/exercises/Cargo.toml merge=union\n/.vscode/extensions.json merge=union\n";
 
 /// A union merge keeps the lines of both sides, and needs no configuration. The readers of these files
 /// expect that. Ignored files are listed too, because older workspaces track them.

@@ -17,6 +17,7 @@ mod shortcut;
 mod side_stage;
 mod snapshot;
 mod start_recovery;
+mod starter;
 mod starts;
 mod take_part;
 mod ticket;
@@ -26,7 +27,7 @@ use std::path::{Path, PathBuf};
 
 use backlings_course::project::Stack;
 use backlings_course::project::config::ProjectConfig;
-use backlings_course::{Course, CourseError, Exercise, File, Language};
+use backlings_course::{Course, Exercise, File, Language};
 use backlings_judge::formatting::is_equivalent;
 use backlings_judge::gitignore::GITIGNORE;
 use backlings_judge::project::is_lock_file;
@@ -54,6 +55,7 @@ pub(crate) use notes::{Notes, is_note, split_notes};
 pub(crate) use provenance::{Provided, has_later_reference};
 pub(crate) use replace::Replacement;
 pub(crate) use snapshot::{load_tree, snapshot_contents};
+pub(crate) use starter::{Starter, is_left_out};
 pub(crate) use starts::{Starts, StartsDir};
 pub(crate) use waits::end_wait;
 
@@ -63,21 +65,6 @@ pub struct ProjectCode<'a> {
     workspace: &'a Workspace,
     course: &'a Course,
     stage: &'a Exercise,
-}
-
-/// The code with which a project is created.
-pub(crate) struct Starter<'c> {
-    /// The project's first stage.
-    pub(crate) stage: &'c Exercise,
-    pub(crate) files: Vec<File>,
-}
-
-impl Starter<'_> {
-    /// Returns each file's path relative to the workspace root, and its contents.
-    pub(crate) fn paths(&self) -> impl Iterator<Item = (String, &[u8])> {
-        let dir = self.stage.code_dir();
-        (self.files.iter()).map(move |file| (format!("{dir}/{}", file.name), &file.bytes[..]))
-    }
 }
 
 /// Returns the first stage of each project.
@@ -363,11 +350,6 @@ impl<'a> ProjectCode<'a> {
 
     /// Returns whether the project's `files` are `original`, apart from what tools change.
     fn is_same_code(&self, original: &ProjectTree, files: &[File]) -> bool {
-        let is_code = |name: &str| {
-            !is_lock_file(name)
-                && !is_note(name)
-                && ![GITIGNORE, ".vscode/settings.json"].contains(&name)
-        };
         let is_unedited = |File { name, bytes }: &File| match original.contents(name) {
             Some(original_bytes) => is_equivalent(name, original_bytes, bytes),
             None => original.attributes.links.contains_key(name),
@@ -394,6 +376,11 @@ impl<'a> ProjectCode<'a> {
         let listing = list_project(&self.workspace.project_dir(self.stage)).unwrap_or_default();
         ProjectTree::new(sources.files.clone(), listing.attributes)
     }
+}
+
+/// Returns whether a project's file is code, rather than prose or something that tools change.
+pub(crate) fn is_code(name: &str) -> bool {
+    !is_lock_file(name) && !is_note(name) && ![GITIGNORE, ".vscode/settings.json"].contains(&name)
 }
 
 /// Returns a ticket's language, or else the one that the learner's `backlings.toml` names.
@@ -437,30 +424,6 @@ fn working_copies(workspace: &Workspace, course: &Course) -> Vec<Exercise> {
         });
 
     first_stages(course).cloned().chain(open).collect()
-}
-
-/// Returns the starters of the projects that the workspace doesn't have. They are in the
-/// language that the learner has chosen, or else in that of their other projects.
-pub(crate) fn missing_starters<'c>(
-    workspace: &Workspace,
-    course: &'c Course,
-    chosen: Option<Language>,
-) -> Result<Vec<Starter<'c>>, CourseError> {
-    let is_missing = |first: &&Exercise| workspace.project_dir(first).symlink_metadata().is_err();
-    let (missing, present): (Vec<_>, Vec<_>) = first_stages(course).partition(is_missing);
-    let in_use = || {
-        present
-            .iter()
-            .find_map(|it| project_language(workspace, it))
-    };
-
-    let mut starters = Vec::new();
-    for stage in missing {
-        let language = starter_language(course, stage, chosen.or_else(in_use));
-        let files = course.starter(stage, language)?;
-        starters.push(Starter { stage, files });
-    }
-    Ok(starters)
 }
 
 /// Reads the project's files. A missing project has none.

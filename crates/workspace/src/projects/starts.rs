@@ -94,11 +94,6 @@ impl StartsDir {
         self.path.join(&stage.name).exists()
     }
 
-    /// Like [`Self::begin`], for a workspace that is being created and has nothing to lose.
-    pub(crate) fn install(&self, stage: &Exercise, code: &ProjectTree) -> io::Result<()> {
-        write(code, &self.path.join(&stage.name))
-    }
-
     pub(crate) fn begin(&self, stage: &Exercise, code: &ProjectTree) -> Result<(), StateError> {
         let starts = &self.path;
         let dir = starts.join(&stage.name);

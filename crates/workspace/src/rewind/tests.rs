@@ -39,7 +39,7 @@ impl Learner {
 
         let starter = ProjectTree::from(COURSE.starter(stage, Language::Python).unwrap());
         starter.write(&workspace.project_dir(stage)).unwrap();
-        StartsDir::of(&workspace).install(stage, &starter).unwrap();
+        StartsDir::of(&workspace).begin(stage, &starter).unwrap();
 
         Self {
             store: Store::open(&workspace.state()).unwrap().0,

@@ -51,58 +51,62 @@ const FILE_SETTINGS: &str = r#"    "files.exclude": { ".backlings": true, "**/__
 const IGNORED: &str =
     "/target\n/.backlings/cache\n/.backlings/kit\n/.backlings/lock\n__pycache__\n__debug_bin*\n";
 
+const SOLUTIONS: &str = "/solutions";
+
 /// With `core.autocrlf`, a clone's scripts would get line endings that bash rejects.
 const ATTRIBUTES: &str = "*.sh text eol=lf\n";
 
-/// Returns the VS Code extensions and settings for a language.
-fn editor_support(language: Language) -> (&'static [&'static str], &'static str) {
+/// Returns the VS Code extensions for a language.
+fn extensions_for(language: Language) -> &'static [&'static str] {
     match language {
-        Language::Rust => (
-            &["rust-lang.rust-analyzer", "vadimcn.vscode-lldb"],
-            RUST_SETTINGS,
-        ),
-        Language::Python => (&["ms-python.python"], ""),
-        Language::Go => (&["golang.go"], ""),
-        Language::Any | Language::Other(_) => (&[], ""),
+        Language::Rust => &["rust-lang.rust-analyzer", "vadimcn.vscode-lldb"],
+        Language::Python => &["ms-python.python"],
+        Language::Go => &["golang.go"],
+        Language::Any | Language::Other(_) => &[],
     }
 }
 
-/// Returns each configuration file's path, relative to the root, and its contents.
-pub(crate) fn config_files(workspace: &Workspace) -> Vec<(&'static str, String)> {
-    let layout = files::layout(workspace);
-
-    let mut extensions = Vec::new();
-    let mut language_settings = String::new();
+/// Lists one extension per line, so that Git's union merge of two such files is valid.
+fn recommended_extensions(layout: &Layout) -> String {
+    let mut text = String::from("{\n    \"recommendations\": [\n");
     for language in Language::KNOWN {
         if layout.is_configured_for(language) {
-            let (own_extensions, own_settings) = editor_support(language);
-            extensions.extend_from_slice(own_extensions);
-            language_settings.push_str(own_settings);
+            for extension in extensions_for(language) {
+                text += &format!("        \"{extension}\",\n");
+            }
         }
     }
-    extensions.push("redhat.vscode-yaml");
-    let extensions = format!("{{\n    \"recommendations\": {extensions:?}\n}}\n");
+    text + "        \"redhat.vscode-yaml\"\n    ]\n}\n"
+}
+
+/// Returns each configuration file's path, relative to the root, and its contents. Two computers may
+/// add different languages, so only the contents of the extensions' file depend on those.
+pub(crate) fn config_files(workspace: &Workspace) -> Vec<(&'static str, String)> {
+    let layout = files::layout(workspace);
 
     let mut files = Vec::new();
     if layout.has_cargo() {
         files.push(("Cargo.toml", MANIFEST.to_string()));
     }
     files.extend([
-        (SETTINGS, editor_settings(workspace, &language_settings)),
-        (".vscode/extensions.json", extensions),
-        (".gitignore", gitignore(&layout)),
-        (".gitattributes", gitattributes(&layout)),
+        (SETTINGS, editor_settings(workspace)),
+        (".vscode/extensions.json", recommended_extensions(&layout)),
+        (".gitignore", gitignore(workspace)),
+        (
+            ".gitattributes",
+            [ATTRIBUTES, rules::MERGES, rules::INSTALLATION_MERGES].concat(),
+        ),
     ]);
     files
 }
 
-fn editor_settings(workspace: &Workspace, language_settings: &str) -> String {
+fn editor_settings(workspace: &Workspace) -> String {
     // In an older workspace, this would override a choice in the learner's user settings.
     let suggestions = match Contents::of(&workspace.base_dir(SETTINGS)).text() {
         Some(base) if !base.contains(NO_SUGGESTIONS) => String::new(),
         _ => format!("    {NO_SUGGESTIONS},\n"),
     };
-    format!("{{\n{suggestions}{YAML_SETTINGS}{language_settings}{FILE_SETTINGS}}}\n")
+    format!("{{\n{suggestions}{YAML_SETTINGS}{RUST_SETTINGS}{FILE_SETTINGS}}}\n")
 }
 
 /// Writes a configuration file. Returns notes about the learner's copy, if it was saved.
@@ -117,22 +121,19 @@ pub(crate) fn write_config_file(workspace: &Workspace, file: File) -> anyhow::Re
     )?)
 }
 
-fn gitattributes(layout: &Layout) -> String {
-    let mut text = [ATTRIBUTES, rules::MERGES].concat();
-    if layout.is_on_demand() {
-        text += rules::ON_DEMAND_MERGES;
-    }
-    text
-}
-
-fn gitignore(layout: &Layout) -> String {
+fn gitignore(workspace: &Workspace) -> String {
     let mut text = [rules::SECRETS, IGNORED].concat();
+
+    // A workspace that tracks its solutions goes on doing so, because they may hold the learner's notes.
+    let base = Contents::of(&workspace.base_dir(".gitignore")).text();
+    if base.is_none_or(|base| base.lines().any(|line| line == SOLUTIONS)) {
+        text += &format!("{SOLUTIONS}\n");
+    }
+
     for runner in Runner::ALL {
-        if layout.is_configured_for(runner.language()) {
-            let dir = runner.language().name();
-            for suffix in runner.outputs() {
-                text += &format!("/exercises/**/{dir}/*{suffix}\n");
-            }
+        let dir = runner.language().name();
+        for suffix in runner.outputs() {
+            text += &format!("/exercises/**/{dir}/*{suffix}\n");
         }
     }
     text + rules::LOCAL_FILES

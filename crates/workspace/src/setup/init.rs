@@ -17,12 +17,12 @@ use super::assistants;
 use super::cargo::{OldPackages, parent_workspace};
 use super::config_files::config_files;
 use super::go_module::GO_KIT;
-use super::install::install_shared_files;
+use super::install::{add_project, install_shared_files};
 use super::readmes::{README, add_readme, install_topic_readmes};
 use crate::files::{self, Layout, PYTHON_KIT};
 use crate::git::{create_repository_if_needed, record_repository_choice};
 use crate::planning::{self, INDEX};
-use crate::projects::{self, StartsDir};
+use crate::projects::{self, Starter};
 use crate::{STATE, Workspace, answers};
 
 /// How much of the course a new workspace has. Whatever it lacks is installed when it is opened.
@@ -160,12 +160,12 @@ fn populate(dir: &Path, course: &Course, options: &InitOptions) -> Result<Create
     files::save_layout(&workspace, &layout)?;
 
     install_exercises(&workspace, course, options)?;
-    install_starters(&workspace, course, languages)?;
     install_topic_readmes(&workspace, course)?;
     fs::create_dir_all(dir.join("exercises"))?;
     fs::create_dir_all(dir.join("solutions"))?;
 
-    install_configuration(&workspace, course)?;
+    install_configuration(&workspace)?;
+    install_projects(&workspace, course, languages)?;
     add_readme(&workspace)?;
     install_shared_files(&workspace, course, OldPackages::Remove)?;
     // An empty record shows that the workspace needs no migration from 0.12.
@@ -209,33 +209,28 @@ fn install_exercises(
     files::configure_for(workspace, &versions)
 }
 
-fn install_starters(
+/// Adds the projects whose stages have just been installed.
+fn install_projects(
     workspace: &Workspace,
     course: &Course,
     languages: &Languages,
 ) -> anyhow::Result<()> {
-    for starter in projects::missing_starters(workspace, course, languages.project())? {
-        for (path, bytes) in starter.paths() {
-            replace(&workspace.root().join(path), bytes)?;
-        }
-        if languages.project().is_some() {
-            // `reset` has to return to the same language.
-            StartsDir::of(workspace).install(starter.stage, &starter.files.into())?;
+    for stage in projects::first_stages(course) {
+        if !projects::is_left_out(workspace, course, stage) {
+            let starter = Starter::load(workspace, course, stage, languages.project())?;
+            add_project(workspace, &starter)?;
         }
     }
     Ok(())
 }
 
-fn install_configuration(workspace: &Workspace, course: &Course) -> anyhow::Result<()> {
+fn install_configuration(workspace: &Workspace) -> anyhow::Result<()> {
     for (path, text) in config_files(workspace) {
         replace(&workspace.root().join(path), text.as_bytes())?;
         replace(&workspace.base_root().join(path), text.as_bytes())?;
     }
 
     replace(&workspace.root().join(AGENTS), assistants::INSTRUCTIONS)?;
-    for stage in projects::first_stages(course) {
-        assistants::configure_project(workspace, stage)?;
-    }
     Ok(())
 }
 

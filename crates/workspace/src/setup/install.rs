@@ -1,5 +1,7 @@
 //! Installs the versions of exercises that the workspace's [`files::Layout`] calls for, and those that the
-//! learner asks for. Existing files are never changed, and a version is never removed.
+//! learner asks for. A project is installed with any one of its stages.
+//!
+//! Existing files are never changed, and a version is never removed.
 
 use std::path::Path;
 use std::{fs, io};
@@ -7,15 +9,18 @@ use std::{fs, io};
 use anyhow::Context as _;
 use backlings_base::fs_util::{create_parent, write};
 use backlings_base::logging::LogError;
+use backlings_base::paths;
 use backlings_course::{Course, Exercise, File, Runner};
-use backlings_progress::Progress;
+use backlings_progress::{Progress, Store};
 
+use super::assistants;
 use super::cargo::{CargoPackages, OldPackages};
 use super::config_files::update_config_files;
 use super::go_module::install_go_module;
 use super::python_kit::install_python_kit;
 use super::readmes::install_topic_readmes;
 use crate::files::{self, Contents};
+use crate::projects::{self, Starter, StartsDir};
 use crate::{Context, WorkingCopy, Workspace, answers};
 
 /// Installs the versions that are selected in `course` and that the workspace has never had. An
@@ -94,6 +99,15 @@ pub(crate) fn install(
     let _writing = files::Writing::begin(workspace);
     for version in versions {
         log::info!("installing {}", version.dir());
+        if projects::is_left_out(workspace, course, version) {
+            let (store, _) = Store::open(&workspace.state())?;
+            let language = store.progress().languages.project();
+            add_project(
+                workspace,
+                &Starter::load(workspace, course, version, language)?,
+            )?;
+        }
+
         let files = files::starting_files(WorkingCopy::new(workspace, course, version))?.files;
         add_files(workspace, version, files)?;
     }
@@ -117,17 +131,19 @@ fn lock(workspace: &Workspace) -> Option<fs::File> {
 
 /// Moves a new directory into place all at once, so that it is never incomplete, and so that watch mode
 /// doesn't mistake its files for the learner's saves.
-fn add_directory(workspace: &Workspace, dir: &Path, files: &[File]) -> io::Result<()> {
-    let staging_dir = workspace.state().join("cache/installing");
+fn add_directory(staging_dir: &Path, dir: &Path, files: &[File]) -> io::Result<()> {
     if staging_dir.exists() {
-        fs::remove_dir_all(&staging_dir)?;
-    }
-    for file in files {
-        write(&staging_dir.join(&file.name), &file.bytes)?;
+        fs::remove_dir_all(staging_dir)?;
     }
 
-    create_parent(dir)?;
-    fs::rename(staging_dir, dir)
+    let write_file = |file: &File| write(&staging_dir.join(&file.name), &file.bytes);
+    let result = (files.iter().try_for_each(write_file))
+        .and_then(|()| create_parent(dir))
+        .and_then(|()| fs::rename(staging_dir, dir));
+    if result.is_err() {
+        fs::remove_dir_all(staging_dir).log_error("removing an incomplete directory");
+    }
+    result
 }
 
 fn add_files(workspace: &Workspace, version: &Exercise, files: Vec<File>) -> anyhow::Result<()> {
@@ -136,7 +152,9 @@ fn add_files(workspace: &Workspace, version: &Exercise, files: Vec<File>) -> any
         let with_seed = |file| files::with_new_seed(workspace, version, file);
         let seeded_files = Vec::from_iter(files.iter().map(with_seed));
         // If this fails, the files are written one by one.
-        add_directory(workspace, &dir, &seeded_files).log_error("adding an exercise's directory");
+        let staging_dir = workspace.state().join("cache/installing");
+        add_directory(&staging_dir, &dir, &seeded_files)
+            .log_error("adding an exercise's directory");
     }
 
     for file in files {
@@ -149,6 +167,27 @@ fn add_files(workspace: &Workspace, version: &Exercise, files: Vec<File>) -> any
         }
     }
     Ok(())
+}
+
+/// Creates a project's directory, which must not exist.
+pub(crate) fn add_project(workspace: &Workspace, starter: &Starter) -> anyhow::Result<()> {
+    let stage = &starter.stage;
+    let failed = || format!("cannot install {}", paths::shown(stage.code_dir()));
+
+    let starts = StartsDir::of(workspace);
+    if starter.needs_start && !starts.has_begun(stage) {
+        starts
+            .begin(stage, &starter.files.clone().into())
+            .with_context(failed)?;
+    }
+
+    let mut files = assistants::project_files(workspace);
+    // The starter's own files come last, so that they win.
+    files.extend_from_slice(&starter.files);
+
+    // The cache may be on another file system, so the project is prepared next to its place.
+    let dir = workspace.project_dir(stage);
+    add_directory(&dir.with_file_name(".installing"), &dir, &files).with_context(failed)
 }
 
 /// Adapts the settings and the shared files to the versions that have just been installed.

@@ -24,12 +24,13 @@ pub use settings::{AutoOpen, Settings, create_settings, read_settings};
 pub use source_clone::SourceClone;
 pub use start_task::{add_start_task, has_start_script, record_start_command};
 
-pub(crate) use assistants::configure_project;
 pub(crate) use cargo::packages::{Package, features_of, read_manifest};
 pub(crate) use cargo::{OldPackages, manifests, write_manifest};
 pub(crate) use config_files::{ConfigChange, config_files, plan_config_file, write_config_file};
 pub(crate) use go_module::install_go_module;
-pub(crate) use install::{add_languages, install, install_selected_versions, install_shared_files};
+pub(crate) use install::{
+    add_languages, add_project, install, install_selected_versions, install_shared_files,
+};
 pub(crate) use python_kit::install_python_kit;
 pub(crate) use readmes::{add_readme, install_topic_readmes};
 pub(crate) use source_clone::stubs;

@@ -129,7 +129,7 @@ mod tests {
 
     fn read(bytes: &[u8]) -> (Settings, Vec<SettingsError>) {
         let root = tempfile::tempdir().unwrap();
-        write(&root.path().join(FILE), bytes).unwrap();
+        replace(&root.path().join(FILE), bytes).unwrap();
         read_settings(&Workspace::at(root.path()))
     }
 

@@ -14,7 +14,7 @@ use backlings_progress::{Entry, Event, Store};
 use jiff::Timestamp;
 
 use crate::files::{self, Contents};
-use crate::projects::{self, StartsDir};
+use crate::projects::{self, Starter};
 use crate::setup::{self, ConfigChange, OldPackages};
 use crate::{BASE_COPIES, Context, STATE, Workspace, answers, planning};
 use renames::rename;
@@ -27,8 +27,8 @@ pub use renames::{follow_renames, rename_in_progress};
 pub struct Plan {
     /// The changes, in the order in which they are applied.
     pub changes: Vec<Change>,
-    /// The name of the first stage and the starter of each project that the changes add.
-    starters: Vec<(String, Vec<File>)>,
+    /// The projects that the changes add.
+    starters: Vec<Starter>,
 }
 
 /// One step of an update.
@@ -170,14 +170,12 @@ pub fn plan(context: &Context) -> anyhow::Result<Plan> {
     }
     plan.changes.extend(plan_exercises(context)?);
 
-    let language = context.store.progress().languages.project();
-    for starter in projects::missing_starters(workspace, course, language)? {
+    for starter in missing_starters(context)? {
         for (path, bytes) in starter.paths() {
             plan.changes
                 .push(Change::Add(Target::outside_exercises(path, bytes)));
         }
-        plan.starters
-            .push((starter.stage.name.clone(), starter.files));
+        plan.starters.push(starter);
     }
 
     for dir in retired(workspace, course) {
@@ -226,6 +224,27 @@ fn plan_exercises(context: &Context) -> anyhow::Result<Vec<Change>> {
     Ok(changes)
 }
 
+/// Returns the starters of the projects that are missing, and that have a stage after the update.
+fn missing_starters(context: &Context) -> anyhow::Result<Vec<Starter>> {
+    let workspace = &context.workspace;
+    let course = &context.course;
+    let language = context.store.progress().languages.project();
+
+    let versions = files::versions(workspace, course);
+    let mut stages = required_versions(context)?;
+    stages.extend(&versions);
+    stages.retain(|it| it.is_stage());
+
+    let mut starters = Vec::new();
+    for first in projects::first_stages(course) {
+        let is_needed = stages.iter().any(|it| it.project() == first.project());
+        if is_needed && workspace.project_dir(first).symlink_metadata().is_err() {
+            starters.push(Starter::load(workspace, course, first, language)?);
+        }
+    }
+    Ok(starters)
+}
+
 fn required_versions(context: &Context) -> anyhow::Result<Vec<&Exercise>> {
     Ok(files::required_versions(
         &context.workspace,
@@ -241,14 +260,8 @@ fn required_versions(context: &Context) -> anyhow::Result<Vec<&Exercise>> {
 /// Fails if a file can't be written. Earlier changes remain, and running the update again
 /// resumes it.
 pub fn apply(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> anyhow::Result<()> {
-    // `reset` has to return to the same language.
-    let starts = StartsDir::of(&context.workspace);
-    for (name, files) in &plan.starters {
-        if let Some(stage) = context.course.exercise(name)
-            && !starts.has_begun(stage)
-        {
-            starts.begin(stage, &files.clone().into())?;
-        }
+    for starter in &plan.starters {
+        setup::add_project(&context.workspace, starter)?;
     }
 
     for changes in plan.changes.chunk_by(is_same_version) {
@@ -257,12 +270,6 @@ pub fn apply(context: &mut Context, plan: &Plan, notes: &mut Vec<String>) -> any
 
     let workspace = &context.workspace;
     let course = &context.course;
-    for (name, _) in &plan.starters {
-        if let Some(stage) = course.exercise(name) {
-            setup::configure_project(workspace, stage)?;
-        }
-    }
-
     let _writing = files::Writing::begin(workspace);
     for (path, text) in setup::config_files(workspace) {
         replace(&workspace.base_dir(path), text)?;

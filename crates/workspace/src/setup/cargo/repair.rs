@@ -31,12 +31,11 @@ impl CargoPackages<'_> {
         self.repair_packages()
     }
 
-    /// Writes the packages of a workspace that installs its exercises on demand, in which they can
-    /// differ between computers. Returns notes about the files that were saved.
+    /// Writes the packages again, because two computers may have installed different exercises. Returns
+    /// notes about the files that were saved.
     pub(crate) fn repair_packages(&self) -> anyhow::Result<Vec<String>> {
-        let layout = files::layout(self.workspace);
-        let may_differ = layout.is_on_demand() && layout.has_cargo();
-        if !may_differ || files::is_newer_than(self.workspace, self.course) {
+        let has_cargo = files::layout(self.workspace).has_cargo();
+        if !has_cargo || files::is_newer_than(self.workspace, self.course) {
             return Ok(Vec::new());
         }
 
