@@ -4,11 +4,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
-use backlings_course::Course;
+use backlings_course::{Course, Language};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::Store;
 use backlings_workspace::judging::{self, Occasion};
-use backlings_workspace::{WorkingCopy, Workspace};
+use backlings_workspace::{WorkingCopy, Workspace, setup};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -52,8 +52,7 @@ impl TestProject {
     /// Creates a workspace for the official course without the exercises' thousands of files, which
     /// is enough for roadmaps, plans and chapters. `backlings reset` installs a single exercise.
     ///
-    /// `choices` are passed to `backlings roadmap`. Unlike with `init`, `--language go` keeps the
-    /// coding problems in Rust, so ask for `go,python` instead.
+    /// `choices` are passed to `backlings roadmap`.
     pub fn official_without_files(choices: &[&str]) -> Self {
         let project = Self::course(&[]);
         fs::create_dir_all(project.workspace().join("exercises")).unwrap();
@@ -133,6 +132,17 @@ impl TestProject {
             reuse_toolchain(&workspace);
         }
         output
+    }
+
+    /// Installs the Rust version of each exercise that has one, as if the learner had opened it.
+    pub fn add_rust_versions(&self) {
+        let course = Course::from_dir(&self.course_dir()).unwrap();
+        let workspace = Workspace::at(&self.workspace());
+        for exercise in course.exercises() {
+            if let Some(version) = exercise.in_language(Language::Rust) {
+                setup::install_version(&workspace, &course, &version).unwrap();
+            }
+        }
     }
 
     /// Writes `body` to the learner's file, followed by the `mod tests` declaration.

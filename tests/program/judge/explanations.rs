@@ -54,7 +54,7 @@ impl Sample {
 }
 
 fn learner() -> TestProject {
-    TestProject::official(&["--roadmap=junior", "--language=python"])
+    TestProject::official(&["--roadmap=junior", "--minimal", "--language=python"])
 }
 
 #[test]

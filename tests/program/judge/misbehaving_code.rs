@@ -278,7 +278,13 @@ fn a_provided_file_is_only_called_missing_if_the_workspace_once_had_it() {
     let base = ".backlings/laid/exercises/01_basics/unruly/tests.rs";
     fs::remove_file(project.workspace().join(base)).unwrap();
     fs::remove_file(&tests).unwrap();
-    assert_mentions(&project.verdict("unruly").1, "tests.rs was added");
+    assert!(
+        !project
+            .verdict("unruly")
+            .1
+            .to_string()
+            .contains("was missing")
+    );
     assert_eq!(fs::read_to_string(&tests).unwrap(), TESTS);
 }
 

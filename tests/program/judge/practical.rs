@@ -32,13 +32,10 @@ fn judge(project: &TestProject, results: [&str; 3]) {
 }
 
 #[test]
-fn only_a_full_workspace_has_the_later_parts() {
+fn a_workspace_does_not_have_the_later_parts() {
     let project = project();
-    let parts = project.folder("sums").join("parts.md");
-    assert!(parts.exists());
-    std::fs::remove_dir_all(project.workspace()).unwrap();
-    assert!(project.init(&["--minimal"]).status.success());
-    assert!(project.file("sums").exists() && !parts.exists());
+    assert!(project.file("sums").exists());
+    assert!(!project.folder("sums").join("parts.md").exists());
 }
 
 #[test]

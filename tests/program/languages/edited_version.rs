@@ -5,6 +5,12 @@ use std::fs;
 use super::fixture::workspace_with;
 use crate::support::{TestProject, write};
 
+fn workspace(language: &str) -> TestProject {
+    let project = workspace_with(&["--language", language]);
+    project.add_rust_versions();
+    project
+}
+
 fn is_in_rust(project: &TestProject) -> bool {
     project.unwrapped(&["show", "both"]).contains("both.rs")
 }
@@ -15,7 +21,7 @@ fn edit(project: &TestProject, number: u32) {
 
 #[test]
 fn the_edited_version_is_judged_until_the_default_one_is_edited() {
-    let project = workspace_with(&["--language", "go"]);
+    let project = workspace("go");
     project.solve("both");
     let output = project.unwrapped(&["run", "both"]);
     assert!(
@@ -33,7 +39,7 @@ fn the_edited_version_is_judged_until_the_default_one_is_edited() {
 
 #[test]
 fn the_edited_version_can_be_reset_and_restored() {
-    let project = workspace_with(&["--language", "go"]);
+    let project = workspace("go");
     let code = || fs::read_to_string(project.file("both")).unwrap();
     let stub = code();
     edit(&project, 7);
@@ -70,7 +76,7 @@ fn only_an_edit_after_the_last_switch_or_reset_counts() {
 
 #[test]
 fn an_answer_from_an_earlier_release_stays_old_when_an_update_rewords_it() {
-    let project = workspace_with(&["--language", "python"]);
+    let project = workspace("python");
     let stub = fs::read_to_string(project.file("both")).unwrap();
     write(&project.file("both"), &format!("{stub}fn mine() {{}}\n"));
     fs::remove_file(project.workspace().join(".backlings/old-answers.json")).unwrap();
@@ -84,7 +90,7 @@ fn an_answer_from_an_earlier_release_stays_old_when_an_update_rewords_it() {
 
 #[test]
 fn a_review_judges_only_the_default_version() {
-    let project = workspace_with(&["--language", "python"]);
+    let project = workspace("python");
     project.mark_done("both");
     project.unwrapped(&["review", "both"]);
     project.solve("both");
@@ -93,7 +99,7 @@ fn a_review_judges_only_the_default_version() {
 
 #[test]
 fn a_mock_interview_judges_only_the_default_version() {
-    let project = workspace_with(&["--language", "python"]);
+    let project = workspace("python");
     project.unwrapped(&["mock", "coding"]);
     project.solve("both");
     assert!(!is_in_rust(&project));
@@ -102,7 +108,7 @@ fn a_mock_interview_judges_only_the_default_version() {
 #[cfg(unix)]
 #[test]
 fn watch_mode_follows_an_edit_or_explains_why_it_does_not() {
-    let project = workspace_with(&["--language", "python"]);
+    let project = workspace("python");
     let terminal = crate::support::pty::Terminal::spawn(&project.workspace(), &["watch", "both"]);
     terminal.wait_for_text("both.py");
     edit(&project, 1);
@@ -114,7 +120,7 @@ fn watch_mode_follows_an_edit_or_explains_why_it_does_not() {
 #[cfg(unix)]
 #[test]
 fn the_notice_after_tab_survives_a_switch_to_the_edited_version() {
-    let project = workspace_with(&["--language", "python"]);
+    let project = workspace("python");
     project.succeed(&["roadmap", "--project-first"]);
     edit(&project, 7);
     let watch = crate::support::pty::Terminal::spawn(&project.workspace(), &[]);

@@ -67,11 +67,6 @@ fn the_official_course_has_no_rust_for_go_and_python_and_every_link_leads_to_a_f
 }
 
 #[test]
-fn a_full_workspace_recommends_the_go_extension() {
-    assert!(read(&workspace_with(&[]), ".vscode/extensions.json").contains("golang.go"));
-}
-
-#[test]
 fn a_version_is_installed_when_it_is_first_asked_for() {
     for (args, name, other) in [
         (&["show", "rust_only"][..], "rust_only", "both"),

@@ -139,6 +139,7 @@ fn a_started_answer_keeps_a_statement_whose_details_move_to_docstrings() {
 #[test]
 fn a_rename_moves_both_versions_and_keeps_the_cargo_package_valid() {
     let project = workspace();
+    project.add_rust_versions();
     write(&own_file(&project), "mine = 1\n");
     let course = project.course_dir();
     for part in ["exercises", "solutions"] {

@@ -202,6 +202,7 @@ fn an_earlier_workspace_keeps_its_rust_exercises_only_if_it_has_work_on_them() {
     ];
     for (index, (work, is_kept)) in cases.into_iter().enumerate() {
         let project = workspace("python");
+        project.add_rust_versions();
         work(&project);
         forget_the_decision(&project);
         let roadmap = project.unwrapped(&["roadmap"]);
@@ -235,6 +236,7 @@ fn switching_to_python_keeps_rust_exercises_that_were_started() {
 fn an_exercise_that_was_started_in_rust_stays_in_rust_when_it_gains_a_python_version() {
     for (is_started, file) in [(true, "rust_only.rs"), (false, "rust_only.py")] {
         let project = workspace("python");
+        project.add_rust_versions();
         if is_started {
             write(&project.file("rust_only"), "// mine");
         }

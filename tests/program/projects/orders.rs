@@ -22,7 +22,13 @@ fn deep_orders_references_pass_in_go_and_rust() {
 #[ignore = "deep tier"]
 fn deep_orders_is_isolated_from_aws_and_matches_moto() {
     let project = TestProject::course(&[]);
-    project.succeed(&["init", "workspace", "--no-git", "--roadmap=senior"]);
+    project.succeed(&[
+        "init",
+        "workspace",
+        "--no-git",
+        "--roadmap=senior",
+        "--minimal",
+    ]);
     let output = Command::new(Path::new(&install(&[MOTO])).join("python"))
         .args(["-B", "tools/checks/orders_checks.py"])
         .arg(env!("CARGO_BIN_EXE_backlings"))

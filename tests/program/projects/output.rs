@@ -38,6 +38,7 @@ fn workspace() -> TestProject {
         "--no-git",
         "--language=python",
         "--roadmap=junior",
+        "--minimal",
     ]);
     project
 }

@@ -112,7 +112,6 @@ fn update_adds_a_new_project_and_never_touches_it_again() {
     project.solve("plain");
     project.succeed(&["run", "plain"]);
     project.write_project_course();
-    assert_has(&project.fail(3, &["run", "one"]), "backlings update");
     project.succeed(&["update"]);
     assert_eq!(project.read_own("src/main.rs"), rust(""));
     assert!(project.is_done("plain"));

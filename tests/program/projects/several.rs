@@ -86,7 +86,7 @@ fn add_echo(project: &TestProject) {
 }
 
 fn init(project: &TestProject, args: &[&str]) {
-    let output = project.init(&[&["--roadmap", "short"], args].concat());
+    let output = project.init(&[&["--roadmap", "short", "--minimal"], args].concat());
     assert!(output.status.success(), "{}", stderr(&output));
 }
 

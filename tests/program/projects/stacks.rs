@@ -9,7 +9,7 @@ use crate::support::pty::Terminal;
 use crate::support::{TestProject, assert_has, write};
 
 fn python_learner() -> TestProject {
-    TestProject::official(&["--roadmap=junior", "--language=python"])
+    TestProject::official(&["--roadmap=junior", "--minimal", "--language=python"])
 }
 
 #[test]

@@ -65,6 +65,7 @@ fn deep_traces_name_the_line_that_crashes_or_hangs() {
         "--no-git",
         "--language=python",
         "--roadmap=junior",
+        "--minimal",
     ]);
 
     let config = "start = ['python3', 'main.py']";
@@ -96,7 +97,7 @@ fn deep_traces_name_the_line_that_crashes_or_hangs() {
 #[test]
 #[ignore = "slow tier"]
 fn slow_a_rust_services_panic_inside_a_library_has_the_learners_line() {
-    let project = TestProject::official(&["--roadmap=junior", "--language=rust"]);
+    let project = TestProject::official(&["--roadmap=junior", "--minimal", "--language=rust"]);
     write(
         &project.workspace().join("projects/chat/src/main.rs"),
         LIBRARY_PANIC,

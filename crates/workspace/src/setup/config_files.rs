@@ -79,8 +79,7 @@ fn recommended_extensions(layout: &Layout) -> String {
     text + "        \"redhat.vscode-yaml\"\n    ]\n}\n"
 }
 
-/// Returns each configuration file's path, relative to the root, and its contents. Two computers may
-/// add different languages, so only the contents of the extensions' file depend on those.
+/// Returns each configuration file's path, relative to the root, and its contents.
 pub(crate) fn config_files(workspace: &Workspace) -> Vec<(&'static str, String)> {
     let layout = files::layout(workspace);
 
@@ -89,7 +88,7 @@ pub(crate) fn config_files(workspace: &Workspace) -> Vec<(&'static str, String)>
         files.push(("Cargo.toml", MANIFEST.to_string()));
     }
     files.extend([
-        (SETTINGS, editor_settings(workspace)),
+        (SETTINGS, editor_settings(workspace, &layout)),
         (".vscode/extensions.json", recommended_extensions(&layout)),
         (".gitignore", gitignore(workspace)),
         (
@@ -100,13 +99,18 @@ pub(crate) fn config_files(workspace: &Workspace) -> Vec<(&'static str, String)>
     files
 }
 
-fn editor_settings(workspace: &Workspace) -> String {
+fn editor_settings(workspace: &Workspace, layout: &Layout) -> String {
     // In an older workspace, this would override a choice in the learner's user settings.
     let suggestions = match Contents::of(&workspace.base_dir(SETTINGS)).text() {
         Some(base) if !base.contains(NO_SUGGESTIONS) => String::new(),
         _ => format!("    {NO_SUGGESTIONS},\n"),
     };
-    format!("{{\n{suggestions}{YAML_SETTINGS}{RUST_SETTINGS}{FILE_SETTINGS}}}\n")
+    let rust_settings = if layout.has_cargo() {
+        RUST_SETTINGS
+    } else {
+        ""
+    };
+    format!("{{\n{suggestions}{YAML_SETTINGS}{rust_settings}{FILE_SETTINGS}}}\n")
 }
 
 /// Writes a configuration file. Returns notes about the learner's copy, if it was saved.
@@ -130,6 +134,7 @@ fn gitignore(workspace: &Workspace) -> String {
         text += &format!("{SOLUTIONS}\n");
     }
 
+    // Rules that depended on the languages would conflict if two computers added different ones.
     for runner in Runner::ALL {
         let dir = runner.language().name();
         for suffix in runner.outputs() {

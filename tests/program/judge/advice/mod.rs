@@ -77,7 +77,7 @@ fn check_examples(project: &TestProject, workspace: Workspace) {
 }
 
 fn learner(language: &str) -> TestProject {
-    TestProject::official(&["--roadmap=junior", "--language", language])
+    TestProject::official(&["--roadmap=junior", "--minimal", "--language", language])
 }
 
 #[test]
