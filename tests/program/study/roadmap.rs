@@ -154,6 +154,7 @@ fn a_roadmap_covers_only_its_own_exercises() {
 #[test]
 fn an_optional_topic_is_suggested_without_counting_toward_the_roadmap() {
     let project = project();
+    project.succeed(&["show", "third"]);
     let file = "02_more/third/third.rs";
     let solution = project.course_dir().join("solutions").join(file);
     fs::copy(solution, project.workspace().join("exercises").join(file)).unwrap();

@@ -46,7 +46,7 @@ fn course() -> TestProject {
 /// Creates a workspace on the short roadmap, in which `name` passed years ago.
 fn workspace_after_a_break(name: &str) -> TestProject {
     let project = course();
-    let output = project.init(&["--roadmap", "short"]);
+    let output = project.init(&["--roadmap", "short", "--minimal"]);
     assert!(output.status.success(), "{}", stderr(&output));
     project.mark_done(name);
     let pass = serde_json::json!({

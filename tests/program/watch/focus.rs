@@ -55,7 +55,7 @@ fn saving_an_exercise_outside_the_roadmap_offers_to_switch() {
     let info = fs::read_to_string(&path).unwrap();
     let list = "exercises = [\"first\", \"second\"]";
     write(&path, &info.replace(list, &(sections.concat() + roadmap)));
-    let output = project.init(&["--roadmap", "short"]);
+    let output = project.init(&["--roadmap", "short", "--minimal"]);
     assert!(output.status.success(), "{output:?}");
 
     project.save("first", "pub fn answer() -> u32 { 2 }");
