@@ -126,7 +126,7 @@ fn an_ignored_workspace_gets_a_repository_that_survives_git_clean() {
         };
 
         assert_has(&outer.init(&[]), "a Git repository");
-        assert_eq!(outer.authors(), "", "a script gets no commit");
+        assert_ne!(outer.authors(), "", "a script gets the first commit too");
 
         outer.git(outer.project.path(), &["clean", "-fdx"]);
         assert!(outer.project.file("first").exists(), "{patterns}");
