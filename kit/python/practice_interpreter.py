@@ -22,9 +22,17 @@ TOO_SLOW = "exceeded the CPU time limit (an infinite loop, or too slow)"
 _SMALL_STACK = "Recursion is limited more than usual on this machine, so your code may be correct."
 _LIBRARY = os.path.dirname(threading.__file__) + os.sep
 _SHALLOW, _DEEP = 5_000, 500_000  # Recursion limits.
-_running: tuple[float, FrameType] | None = None  # The deadline and frame of the current call.
-_stack_size = 8 << 20  # The stack of the current test. This is typical for a main thread.
-_has_full_stack = False
+
+
+class _State:
+    """What changes while the tests run. The module doesn't, so `grade` notices any write to it."""
+
+    running: tuple[float, FrameType] | None = None  # The current call's deadline and frame.
+    stack_size = 8 << 20  # The stack of the current test. This is typical for a main thread.
+    has_full_stack = False
+
+
+_state = _State()
 
 
 def _debugging() -> bool:
@@ -34,19 +42,18 @@ def _debugging() -> bool:
 
 def limited(function: Callable[[], Any], seconds: float, depth: int = 0) -> Any:
     """Calls `function` with a CPU time limit, and lets it recurse to at least `depth`."""
-    global _running
     # A low limit for small inputs reports infinite recursion well before the time is up.
     depth = min(_DEEP, max(depth, _DEEP if seconds >= 1 else _SHALLOW))
     if sys.version_info < (3, 11):  # In these versions, every Python call uses the C stack.
-        depth = min(depth, _stack_size // 1024)
+        depth = min(depth, _state.stack_size // 1024)
     previous = sys.getrecursionlimit()
     sys.setrecursionlimit(depth)
-    deadline, outer_call = time.process_time() + seconds, _running
+    deadline, outer_call = time.process_time() + seconds, _state.running
     try:
-        _running = deadline, sys._getframe()
+        _state.running = deadline, sys._getframe()
         result = function()
     finally:
-        _running = outer_call
+        _state.running = outer_call
         sys.setrecursionlimit(previous)
     if time.process_time() > deadline and not _debugging():
         raise Rejected
@@ -72,7 +79,7 @@ def _raise_c_recursion_limit() -> bool:
         after = fields[:]
         counters = [i for i in range(len(fields)) if after[i] == before[i] + 1]
         if len(counters) == 1:
-            fields[counters[0]] = max(after[counters[0]], _stack_size // 512)
+            fields[counters[0]] = max(after[counters[0]], _state.stack_size // 512)
             return True
     return False
 
@@ -94,10 +101,9 @@ def _start_with_a_large_stack(work: Callable[[], None]) -> threading.Thread | No
     """Starts `work` on a new thread. Returns None if this machine doesn't allow that."""
 
     def run(size: int) -> None:
-        global _stack_size, _has_full_stack
-        _stack_size = size
+        _state.stack_size = size
         threading.stack_size(0)  # The answer's own threads get the default.
-        _has_full_stack = _raise_c_recursion_limit() and size >= 64 << 20
+        _state.has_full_stack = _raise_c_recursion_limit() and size >= 64 << 20
         work()
 
     for size in _stack_sizes():
@@ -112,13 +118,13 @@ def _start_with_a_large_stack(work: Callable[[], None]) -> threading.Thread | No
 def _watch(worker: threading.Thread) -> None:
     """Waits for `worker`, and interrupts each call that runs out of time."""
     while worker.is_alive():
-        call = _running
+        call = _state.running
         if call and time.process_time() > call[0] and not call[1].f_trace:
             # Without ctypes, a slow call only fails once it returns.
             with suppress(ImportError, AttributeError):
                 import ctypes  # Slow to import, and rarely needed.
 
-                if call is _running:
+                if call is _state.running:
                     interrupt = ctypes.pythonapi.PyThreadState_SetAsyncExc
                     interrupt(ctypes.c_ulong(worker.ident or 0), ctypes.py_object(Rejected))
         worker.join(0.05)
@@ -143,11 +149,13 @@ def supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
     def run(self: Any) -> None:
         if _debugging():
             return test(self)
-        errors: list[BaseException] = []
+        # The test has only passed once it has returned, whatever its thread claims.
+        errors: list[BaseException] = [AssertionError("the test ended early")]
 
         def work() -> None:
             try:
                 test(self)
+                errors.clear()
             except Rejected as error:
                 failure = AssertionError(str(error) or TOO_SLOW)
                 failure.__context__, failure.__suppress_context__ = error, True
@@ -189,6 +197,6 @@ def attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> Any
         # The error's own text differs between Python versions, so only the cause includes it.
         cause = error.with_traceback(frames[0] if frames else None)
         message = f"{describe(False)}raised {type(error).__name__}"
-        if isinstance(error, RecursionError) and not _has_full_stack:
+        if isinstance(error, RecursionError) and not _state.has_full_stack:
             message += f"\n{_SMALL_STACK}"
         raise AssertionError(message) from cause

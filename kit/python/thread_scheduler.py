@@ -67,12 +67,20 @@ class _Schedule:
         self.interruption = ""  # Where `races` or `with_stalls` suspended a thread.
 
     def run(self, scenario: Callable[[], None]) -> None:
-        _Managed(self, threading.Thread(target=scenario), is_test=True).turn.release()
+        has_returned = False
+
+        def run_scenario() -> None:
+            nonlocal has_returned
+            scenario()
+            has_returned = True
+
+        _Managed(self, threading.Thread(target=run_scenario), is_test=True).turn.release()
         self.over.acquire()
         if self.error:
             if self.interruption and not isinstance(self.error, NotImplementedError):
                 print(f"The scheduler switched to another thread {self.interruption}")
             raise self.error
+        assert has_returned, "the test ended early"
 
     def quote(self, line: int) -> str:
         return f"line {line}: {linecache.getline(self.answer or '', line).strip()}"

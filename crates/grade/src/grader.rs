@@ -20,7 +20,7 @@ use super::{Class, Finder, Grade, Journal, Record, Submission};
 
 /// The version of the protections against faked results. Incrementing it regrades every journal
 /// without invalidating learners' caches.
-const PROTECTION_VERSION: u32 = 1;
+const PROTECTION_VERSION: u32 = 2;
 
 /// The exercises and settings for a grading run.
 pub struct Grader<'a> {

@@ -2,6 +2,7 @@
 
 mod answers;
 mod exports;
+mod faked_go_and_python;
 mod faked_results;
 mod gradebook;
 mod imports;

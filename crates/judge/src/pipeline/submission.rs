@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use backlings_base::supervise::{Cancel, remove_dir};
-use backlings_course::{Course, Exercise, Runner};
+use backlings_course::{Course, Exercise};
 
 use crate::context::untrusted::Trust;
 use crate::context::untrusted::receipts::{Confirmed, Receipts};
@@ -28,17 +28,12 @@ pub fn judge(
 
     let mut judge = judge.for_worker(worker);
     remove_dir(&judge.cache);
-    judge.trust = match exercise.runner() {
-        Runner::Python | Runner::Go => Trust::Unconfirmed { sandboxed },
-        Runner::Rust => {
-            let tests = course.tests(exercise)?;
-            let tests = tests.text();
-            let receipts = Receipts::new(judge.cache.join("receipts"), exercise, &tests)?;
-            Trust::Untrusted {
-                sandboxed,
-                receipts: Arc::new(receipts),
-            }
-        }
+    let tests = course.tests(exercise)?;
+    let receipts = Receipts::new(judge.cache.join("receipts"), exercise, &tests.text())?;
+    let receipts = Arc::new(receipts);
+    judge.trust = Trust::Untrusted {
+        sandboxed,
+        receipts: Arc::clone(&receipts),
     };
 
     let Ok(mut verdict) = judge.judge(course, exercise, sources, &Cancel::new(), &mut |_| {})
@@ -47,10 +42,7 @@ pub fn judge(
         return Err(EnvironmentError::new("judging was canceled", "try again"));
     };
 
-    let confirmed = match &judge.trust {
-        Trust::Untrusted { receipts, .. } => receipts.check(exercise, &mut verdict),
-        _ => Confirmed::as_reported(&verdict),
-    };
+    let confirmed = receipts.check(exercise, &mut verdict);
     remove_dir(&judge.cache);
     Ok((verdict, confirmed))
 }

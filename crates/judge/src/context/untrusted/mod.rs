@@ -1,7 +1,9 @@
 //! Confines untrusted code to the sandbox, and keeps it from faking a pass.
 
-mod instrument;
+pub(crate) mod go;
+pub(crate) mod python;
 pub(crate) mod receipts;
+mod rust;
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -39,8 +41,6 @@ pub(crate) enum Trust {
         sandboxed: bool,
         receipts: Arc<Receipts>,
     },
-    /// Untrusted Python or Go code, whose tests write no receipts.
-    Unconfirmed { sandboxed: bool },
 }
 
 /// Returns the supervisor for compiling the code. In the sandbox, the compiler can write only
@@ -85,15 +85,20 @@ pub(crate) fn test_supervisor(
 }
 
 /// Returns the supervisor for a driver that needs to `read` these paths. In the sandbox, it can
-/// write only to its temporary directory, and it has no network.
+/// write only receipts and temporary files, and it has no network.
 pub(crate) fn driver_supervisor(judge: &Judge, mut read: Vec<PathBuf>) -> Supervisor {
-    if judge.trust != (Trust::Unconfirmed { sandboxed: true }) {
+    let Trust::Untrusted {
+        sandboxed: true,
+        receipts,
+    } = &judge.trust
+    else {
         return judge.supervisor.clone();
-    }
+    };
+
     read.push(judge.cache.clone());
     judge.supervisor.sandboxed(Sandbox {
         read,
-        write: Vec::new(),
+        write: vec![receipts.dir.clone()],
         offline: true,
     })
 }
@@ -109,6 +114,14 @@ fn sandbox(judge: &Judge, write: Option<&Path>) -> Sandbox {
 }
 
 impl Trust {
+    /// Returns the receipts that the tests have to write, if the code is untrusted.
+    pub(crate) fn receipts(&self) -> Option<&Receipts> {
+        match self {
+            Self::Trusted => None,
+            Self::Untrusted { receipts, .. } => Some(receipts),
+        }
+    }
+
     /// Protects `tests.rs` from untrusted code that redefines macros or fakes test results.
     pub(crate) fn guard(&self, original_files: &mut Vec<File>) {
         let Self::Untrusted { receipts, .. } = self else {
@@ -118,17 +131,17 @@ impl Trust {
             .iter_mut()
             .find(|file| file.name == "tests.rs")
         {
-            tests.bytes = (receipts.tests_source() + OWN_ASSERTIONS).into_bytes();
+            tests.bytes = (rust::tests_source(receipts) + OWN_ASSERTIONS).into_bytes();
         }
-        original_files.push(receipts.key_file());
+        original_files.push(rust::key_file(receipts));
     }
 
     /// Deletes the staged files that the compiler needed but untrusted code must not read.
     pub(crate) fn remove_secrets(&self, stage: &Stage, exercise: &Exercise) -> io::Result<()> {
         match self {
-            Self::Trusted | Self::Unconfirmed { .. } => Ok(()),
+            Self::Trusted => Ok(()),
             Self::Untrusted { receipts, .. } => {
-                receipts.remove_key_file(&stage.root.join(exercise.dir()))
+                rust::remove_key_file(receipts, &stage.root.join(exercise.dir()))
             }
         }
     }

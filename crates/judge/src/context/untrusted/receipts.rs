@@ -1,35 +1,37 @@
 //! Confirms that tests really passed, without relying on the test binary's output.
 //!
-//! A submission shares a process with its tests, so it can print anything that libtest can. Each
+//! A submission shares a process with its tests, so it can print anything that the harness can. Each
 //! test therefore also writes a *receipt* after its last statement: a directory named after a keyed
-//! hash of the test's name. The key is different for every submission.
-//!
-//! The key is in a module with a random name. `include_str!("tests.rs")` reveals that name, but
-//! only as a string, which can't be used in a path or in another `include_str!`. The module's file
-//! is deleted before the tests run, so the only remaining copy of the key is in the machine code.
+//! hash that identifies the test. The key is different for every submission. The modules `rust`, `go`
+//! and `python` add the code that writes the receipts, and hide it from the submission.
 
 use std::collections::BTreeSet;
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::{fs, io};
 
-use backlings_course::{Exercise, File};
+use backlings_base::fs_util;
+use backlings_course::{Exercise, Runner};
 
-use super::instrument::{Instrumented, instrument};
+use super::rust::{Instrumented, instrument};
 use crate::{Verdict, VerdictKind};
 
-/// The source of the module that writes receipts, without its constants.
-const SIGNER: &str = include_str!("signer.rs.txt");
+/// Starts the name of the directory with which Go and Python tests report that the submission has
+/// changed the harness. The rest says how. A file could be a link to one of the teacher's.
+const TAMPERED: &str = "tampered ";
 
 /// The receipts of one submission for one exercise.
 #[derive(PartialEq, Eq)]
 pub(crate) struct Receipts {
     /// The directory that the tests write their receipts to.
     pub(super) dir: PathBuf,
-    key: (u64, u64),
-    /// The name of the module that contains the key.
-    module: String,
-    instrumented: Instrumented,
+    pub(super) key: (u64, u64),
+    /// The name of the Rust module or the Go package that contains the secrets.
+    pub(super) module: String,
+    /// What precedes a test's name in the hash. In Rust, it is the path of the tests' module.
+    namespace: String,
+    /// The rewritten `tests.rs`, which is empty in the other languages.
+    pub(super) instrumented: Instrumented,
 }
 
 /// The tests that are known to have passed, because they wrote a receipt.
@@ -44,43 +46,46 @@ pub struct Confirmed {
 }
 
 impl Receipts {
-    /// Generates a key and creates `dir`. `tests` is the source of the course's `tests.rs`.
+    /// Generates a key and creates `dir`. `tests` is the source of the course's tests.
     pub(crate) fn new(dir: PathBuf, exercise: &Exercise, tests: &str) -> io::Result<Self> {
         fs::create_dir_all(&dir)?;
         // Unlike `fastrand`, this is seeded by the operating system, and one value doesn't reveal
         // the others.
         let random = || RandomState::new().hash_one(0);
         let module = format!("receipts_{:016x}", random());
-        let signer = format!("crate::{}{module}", exercise.test_prefix());
+        let instrumented = match exercise.runner() {
+            Runner::Rust => {
+                instrument(tests, &format!("crate::{}{module}", exercise.test_prefix()))
+            }
+            Runner::Python | Runner::Go => Instrumented::default(),
+        };
+
         Ok(Self {
             dir,
             key: (random(), random()),
             module,
-            instrumented: instrument(tests, &signer),
+            namespace: format!("{}::{}", exercise.name, exercise.test_prefix()),
+            instrumented,
         })
     }
 
-    /// Returns the source of a `tests.rs` whose tests write receipts.
-    pub(super) fn tests_source(&self) -> String {
-        let source = &self.instrumented.source;
-        let module = &self.module;
-        format!("{source}\n#[path = \"{module}.rs\"] mod {module};")
+    /// Returns the number that a test's receipt is named after.
+    pub(super) fn secret(&self, test: &str) -> u64 {
+        // The standard library's other hashers may differ between our compiler and the course's.
+        #[expect(deprecated)]
+        let mut hasher = std::hash::SipHasher::new_with_keys(self.key.0, self.key.1);
+        hasher.write(format!("{}{test}", self.namespace).as_bytes());
+        hasher.finish()
     }
 
-    /// Returns the file that contains the key. It must be staged next to `tests.rs`.
-    pub(super) fn key_file(&self) -> File {
-        let key = self.key;
-        let dir = self.dir.to_string_lossy();
-        let constants = format!("const KEY: (u64, u64) = {key:?};\nconst DIR: &str = {dir:?};\n");
-        File {
-            name: format!("{}.rs", self.module),
-            bytes: [SIGNER, &constants].concat().into_bytes(),
-        }
+    /// Returns the path of a test's receipt.
+    fn path(&self, test: &str) -> PathBuf {
+        self.dir.join(self.secret(test).to_string())
     }
 
-    /// Deletes the key's file from the staged exercise directory.
-    pub(super) fn remove_key_file(&self, dir: &Path) -> io::Result<()> {
-        fs::remove_file(dir.join(self.key_file().name))
+    /// Returns the start of the path that reports tampering.
+    pub(super) fn tampering_prefix(&self) -> String {
+        self.dir.join(TAMPERED).to_string_lossy().into()
     }
 
     /// Corrects `verdict` if it counts a test as passed that should have a receipt but doesn't.
@@ -88,22 +93,27 @@ impl Receipts {
         let confirmed_tests: BTreeSet<String> = verdict
             .passed
             .iter()
-            .filter(|test| self.has_receipt(exercise, test))
+            .filter(|test| self.has_receipt(exercise.runner(), test, &verdict.expected))
             .cloned()
             .collect();
 
-        let mut has_all_receipts = true;
-        let mut forged_passes = Vec::new();
-        for test in &self.instrumented.tests {
-            if confirmed_tests.contains(test) {
-                continue;
-            }
-            has_all_receipts = false;
-            if verdict.passed.contains(test) {
-                forged_passes.push(test);
-            }
+        // Only Rust has tests that can't write a receipt.
+        let signing_tests = match exercise.runner() {
+            Runner::Rust => self.instrumented.tests.clone(),
+            Runner::Python | Runner::Go => verdict.passed.clone(),
+        };
+        let mut unconfirmed = Vec::from_iter(&signing_tests);
+        unconfirmed.retain(|test| !confirmed_tests.contains(*test));
+        let has_all_receipts = unconfirmed.is_empty();
+        unconfirmed.retain(|test| verdict.passed.contains(test));
+        reject(verdict, &unconfirmed);
+
+        if let Some(change) = self.reported_tampering() {
+            verdict.passed.clear();
+            verdict.kind = VerdictKind::Tampered {
+                what: format!("the submission {change}"),
+            };
         }
-        reject(verdict, &forged_passes);
 
         // Keep reports reproducible if the compiler quotes a rewritten line.
         for diagnostic in &mut verdict.diagnostics {
@@ -111,32 +121,34 @@ impl Receipts {
         }
 
         Confirmed {
-            is_complete: has_all_receipts && !self.instrumented.has_generated,
+            // The other languages' lists of tests come from a process that the submission runs in.
+            is_complete: exercise.runner() == Runner::Rust
+                && has_all_receipts
+                && !self.instrumented.has_generated,
             listed: verdict.expected.clone(),
             tests: confirmed_tests,
         }
     }
 
-    fn has_receipt(&self, exercise: &Exercise, test: &str) -> bool {
-        // The standard library's other hashers may differ between our compiler and the course's.
-        #[expect(deprecated)]
-        let mut hasher = std::hash::SipHasher::new_with_keys(self.key.0, self.key.1);
-        hasher.write(format!("{}::{}{test}", exercise.name, exercise.test_prefix()).as_bytes());
-        self.dir.join(hasher.finish().to_string()).exists()
+    fn has_receipt(&self, runner: Runner, test: &str, listed: &[String]) -> bool {
+        match runner {
+            Runner::Rust | Runner::Go => self.path(test).exists(),
+            Runner::Python => {
+                let position = listed.iter().position(|name| name == test);
+                position.is_some_and(|it| self.path(&it.to_string()).exists())
+            }
+        }
+    }
+
+    fn reported_tampering(&self) -> Option<String> {
+        fs_util::entries(&self.dir).iter().find_map(|path| {
+            let change = path.file_name()?.to_str()?.strip_prefix(TAMPERED)?;
+            Some(change.to_string())
+        })
     }
 }
 
 impl Confirmed {
-    /// Takes the verdict's word for tests that can't write receipts. They are still compared with
-    /// the reference solution's.
-    pub(crate) fn as_reported(verdict: &Verdict) -> Self {
-        Self {
-            tests: verdict.passed.iter().cloned().collect(),
-            listed: verdict.expected.clone(),
-            is_complete: false,
-        }
-    }
-
     /// Corrects `verdict` unless it has all the receipts that the reference solution
     /// earned. If there is no working `reference`, it must have at least one.
     pub fn require(&self, reference: Option<&Self>, verdict: &mut Verdict) {

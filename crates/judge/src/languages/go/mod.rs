@@ -42,12 +42,17 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
 
     let mut course_files = request.course_files()?;
     course_files.extend(go::own_module(course.bundle(), exercise)?);
+    let receipts = judge.trust.receipts();
+    if let Some(receipts) = receipts {
+        untrusted::go::add_signer(receipts, request, &mut course_files);
+    }
+
     let answer_files = &request.sources.files;
     let stage = Stage::create(request, &course_files)?;
     let dir = std::path::absolute(&stage.dir)?;
     let output = tempfile::tempdir_in(&dir)?;
 
-    let options = driver_options(request, &kit, dir, output.path());
+    let options = driver_options(request, &kit, dir.clone(), output.path());
     let job = |command: &str| {
         let options = options
             .iter()
@@ -66,6 +71,10 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     let (build_report, build_outcome) = driver::listen(request, &judge.supervisor, &build_job)?;
     if !build_report.load_errors.is_empty() {
         return Ok((build_report, build_outcome));
+    }
+
+    if let Some(receipts) = receipts {
+        untrusted::go::remove_signer(receipts, &dir)?;
     }
 
     let supervisor = untrusted::driver_supervisor(judge, vec![kit.driver()]);

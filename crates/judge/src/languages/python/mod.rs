@@ -18,7 +18,8 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     let exercise = request.exercise;
 
     let python = judge.python()?;
-    let stage = Stage::create(request, &request.course_files()?)?;
+    let course_files = request.course_files()?;
+    let stage = Stage::create(request, &course_files)?;
     request.report(JudgeStep::Testing { done: 0, total: 0 });
 
     let mut args = Vec::from(Python::OPTIONS.map(OsString::from));
@@ -42,6 +43,10 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
         .stop_after
         .map(|time| time.as_secs_f64().to_string());
     env.push(("BACKLINGS_STOP_AFTER".into(), stop_after.map(Into::into)));
+
+    let receipts = judge.trust.receipts();
+    let guard = receipts.map(|it| untrusted::python::install_guard(it, request, &course_files));
+    env.push(("BACKLINGS_GUARD".into(), guard.transpose()?.map(Into::into)));
     let job = driver::job(request, &python.path, args, env)?;
 
     // In a sandbox, the interpreter must be able to read its own installation.

@@ -4,6 +4,7 @@ Arguments: the exercise's directory, the learner's file, the test file and, opti
 `exact` or `except` followed by a filter. `events.rs` reads the events.
 
 If BACKLINGS_STOP_AFTER is set, a test that runs for that many seconds fails with its stack.
+If BACKLINGS_GUARD is set, the answer is untrusted, and that directory has the modules that guard it.
 """
 
 from __future__ import annotations
@@ -145,6 +146,21 @@ def load_helper() -> None:
                 module = vars(value)["module"]
                 module.func = with_own_output(module.func)
         sys.path.remove(DIRECTORY)
+
+
+def load_guard() -> Any:
+    """Starts the guard if there is one, and leaves no way to import it or to read its secrets."""
+    directory = os.environ.pop("BACKLINGS_GUARD", None)
+    if not directory:
+        return None
+
+    sys.path.insert(0, directory)
+    start = importlib.import_module("guard").start
+    sys.path.remove(directory)
+    for name in os.listdir(directory):
+        del sys.modules[name.removesuffix(".py")]
+        os.remove(os.path.join(directory, name))
+    return start(DIRECTORY, TESTS)
 
 
 def copy_data_files() -> None:
@@ -480,6 +496,7 @@ def main() -> None:
     copy_data_files()
     sys.stdout, sys.stderr = text_output(), text_output()
     sys.excepthook = lambda *error: traceback.print_exception(*error, file=sys.__stderr__)
+    guard_tests = load_guard()
     load_helper()
     sys.path.insert(0, DIRECTORY)
     # The judge blames the environment for anything that goes wrong before this event.
@@ -496,6 +513,8 @@ def main() -> None:
         reporter = Reporter(selected)
         warnings.showwarning = reporter.warn  # type: ignore[assignment]
         warnings.simplefilter("always", RuntimeWarning)  # For example, a missing `await`.
+        if guard_tests:
+            guard_tests(tests, reporter)
         unittest.TestSuite(selected.values()).run(reporter)
     finish()
 

@@ -103,7 +103,7 @@ fn try_build(request: &Request<'_>, toolchain: &Toolchain) -> Result<Attempt, Ju
             path,
             incremental: (judge.incremental && stage.is_locked).then_some(incremental),
         },
-        Trust::Untrusted { .. } | Trust::Unconfirmed { .. } => Output::Untrusted {
+        Trust::Untrusted { .. } => Output::Untrusted {
             path,
             scratch: judge.cache_dir("tmp")?,
         },

@@ -1,4 +1,4 @@
-//! Rewrites `tests.rs` so that each test writes a [receipt](super::receipts) when it passes.
+//! Rewrites `tests.rs` so that each test writes a [receipt](crate::context::untrusted::receipts) when it passes.
 //!
 //! A test's function is nested, unchanged, in a wrapper with the same name and attributes. No line
 //! breaks are added, so messages keep their line numbers.
@@ -7,17 +7,17 @@ use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
 
 /// The result of rewriting `tests.rs`.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(super) struct Instrumented {
-    pub(super) source: String,
+pub(crate) struct Instrumented {
+    pub(crate) source: String,
     /// The wrapped tests, named as in a verdict. Some may be disabled by `#[cfg]`.
-    pub(super) tests: Vec<String>,
+    pub(crate) tests: Vec<String>,
     /// Whether a macro generates more wrapped tests, whose names only the compiler knows.
-    pub(super) has_generated: bool,
+    pub(crate) has_generated: bool,
 }
 
 /// Wraps the tests in `source`. `signer` is the path of the module that writes the receipts.
 /// Source that can't be tokenized is returned unchanged, so that the compiler reports the error.
-pub(super) fn instrument(source: &str, signer: &str) -> Instrumented {
+pub(crate) fn instrument(source: &str, signer: &str) -> Instrumented {
     let mut rewriter = Rewriter {
         source,
         signer,
