@@ -8,13 +8,10 @@ use backlings_base::supervise::{Protection, Supervisor};
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Filter, Language, Runner, no_match};
 use backlings_grade::report::{self, Assignment, GradeFormat, dry_run, feedback, moodle};
-use backlings_grade::{Class, Finder, Grader, Journal, Layout, Partition, Results};
+use backlings_grade::{Class, Due, Finder, Grader, Journal, Layout, Partition, Results, mark_late};
 use backlings_judge::{Fingerprints, Judge};
 use backlings_study::labs;
 use backlings_ui::output;
-use jiff::Timestamp;
-use jiff::civil::{Date, DateTime};
-use jiff::tz::TimeZone;
 
 use super::shared::filters::Filters;
 use super::shared::load_course;
@@ -49,9 +46,9 @@ pub struct Options {
     #[arg(long, value_enum, conflicts_with = "merge")]
     layout: Option<Layout>,
     /// Mark Blackboard and Gradescope submissions as late after this local time, for example
-    /// "2030-01-31 18:00"
-    #[arg(long, value_name = "TIME", value_parser = parse_due, conflicts_with = "merge")]
-    due: Option<Timestamp>,
+    /// "2030-01-31 18:00", or `none` [default: the last run's deadline for the same exercises]
+    #[arg(long, value_name = "TIME", conflicts_with = "merge")]
+    due: Option<Due>,
     /// File to save the grades in, so that later runs only grade what changed [default:
     /// grades.jsonl, or grades-N-of-M.jsonl with --partition]
     #[arg(long, value_name = "FILE")]
@@ -81,19 +78,6 @@ pub struct Options {
     no_sandbox: bool,
 }
 
-/// Parses a deadline. A date without a time includes that whole day.
-fn parse_due(text: &str) -> Result<Timestamp, &'static str> {
-    let local = if text.contains(':') {
-        text.parse::<DateTime>()
-    } else {
-        text.parse::<Date>()
-            .map(|date| date.at(23, 59, 59, 999_999_999))
-    };
-    let local = local.and_then(|time| TimeZone::system().to_timestamp(time));
-    let due = text.parse::<Timestamp>().or(local);
-    due.map_err(|_| "expected YYYY-MM-DD or \"YYYY-MM-DD HH:MM\"")
-}
-
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     // Without a class, the command only merges the results of earlier runs.
     let Some(path) = &options.class else {
@@ -111,7 +95,9 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
     let supervisor = Supervisor::from_current_exe()?;
     let finder = Finder::new(&course, &exercises, &supervisor, !options.no_sandbox)?;
-    let class = read(path, &finder, options)?;
+    let mut class = read(path, &finder, options)?;
+    let notes = mark_late(&mut class, &exercises, options.due, &journal_path(options));
+    notes.into_iter().for_each(output::note);
     if options.dry_run {
         return dry_run::print(&class, &exercises, &finder, options.format);
     }
@@ -271,7 +257,7 @@ fn leave_out(
 
 /// Lists the submissions, and tells the teacher how the class was interpreted.
 fn read(path: &Path, finder: &Finder<'_>, options: &Options) -> Result<Class, UsageError> {
-    let mut class = Class::read(path, options.layout, options.partition, finder).map_err(|error| {
+    let class = Class::read(path, options.layout, options.partition, finder).map_err(|error| {
         UsageError(format!(
             "{} {error:#}; specify a learning platform's export, or a directory that contains one \
              subdirectory or archive per student",
@@ -294,20 +280,6 @@ fn read(path: &Path, finder: &Finder<'_>, options: &Options) -> Result<Class, Us
         ));
     }
 
-    if let Some(due) = options.due {
-        class.mark_late(due);
-        let undated = class
-            .submissions
-            .iter()
-            .filter(|it| it.submitted.is_none())
-            .count();
-        if undated > 0 {
-            output::note(format!(
-                "--due has no effect on {} without a submission time",
-                count(undated, "submission")
-            ));
-        }
-    }
     Ok(class)
 }
 

@@ -15,6 +15,7 @@ use backlings_base::logging::LogError as _;
 use backlings_course::ContentHash;
 use serde::{Deserialize, Serialize};
 
+use super::deadline::Deadline;
 use super::{Class, Layout, Partition, Record};
 
 /// The prefix of the header line in every format version.
@@ -35,6 +36,8 @@ pub(super) struct Header {
     /// The platform that the class was exported from.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) layout: Option<Layout>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) deadline: Option<Deadline>,
 }
 
 impl Header {
@@ -47,6 +50,7 @@ impl Header {
             submissions: class.submissions.len(),
             finished: false,
             layout: Some(class.layout).filter(|layout| *layout != Layout::Folders),
+            deadline: class.deadline.clone(),
         }
     }
 }

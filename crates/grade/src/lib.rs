@@ -3,6 +3,7 @@
 
 mod answer;
 mod class;
+mod deadline;
 mod extract;
 mod grader;
 mod journal;
@@ -19,6 +20,7 @@ mod zip_path;
 
 pub use answer::{Finder, Finding};
 pub use class::{Class, Layout, Partition};
+pub use deadline::{Due, mark_late};
 pub use grader::Grader;
 pub use journal::Journal;
 pub use merge::Results;

@@ -9,6 +9,7 @@ mod imports;
 #[cfg(target_os = "linux")]
 mod sandbox;
 mod skipped;
+mod teachers_input;
 
 use std::fs;
 use std::io::Write as _;

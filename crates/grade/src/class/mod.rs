@@ -15,7 +15,6 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use backlings_course::ContentHash;
-use jiff::Timestamp;
 
 pub use layout::Layout;
 pub use partition::Partition;
@@ -25,6 +24,7 @@ use self::grouping::Entry;
 use self::label::{Label, Role};
 use self::locate::{Located, locate};
 use crate::answer::Finder;
+use crate::deadline::Deadline;
 use crate::extract::is_archive;
 use crate::submission::Submission;
 
@@ -40,6 +40,8 @@ pub struct Class {
     pub ignored: Vec<String>,
     /// The submissions in this partition, sorted by name.
     pub submissions: Vec<Submission>,
+    /// Set by [`mark_late`](crate::mark_late).
+    pub(super) deadline: Option<Deadline>,
 }
 
 impl Class {
@@ -86,14 +88,8 @@ impl Class {
             wrappers,
             ignored,
             submissions,
+            deadline: None,
         })
-    }
-
-    /// Marks the submissions that arrived after `due` as late.
-    pub fn mark_late(&mut self, due: Timestamp) {
-        for submission in &mut self.submissions {
-            submission.late |= submission.submitted.is_some_and(|at| at > due);
-        }
     }
 }
 
@@ -129,6 +125,11 @@ fn group_entries(
 fn add_gradescope_metadata(file: &Item, submissions: &mut [Submission]) -> Result<()> {
     let mut all = metadata::gradescope(&file.source)
         .with_context(|| format!("has an unreadable {}", file.name))?;
+    ensure!(
+        all.values().any(|metadata| !metadata.students.is_empty()),
+        "has an empty {}, which should name the students (download the export again)",
+        file.name
+    );
 
     for submission in submissions {
         if let Some(metadata) = all.remove(&submission.name) {

@@ -1,19 +1,24 @@
-//! Writes a plain-text feedback file for each submission.
+//! Writes a plain-text feedback file for each submission, and keeps the teacher's comments in it.
 
 use std::collections::HashSet;
-use std::fs;
 use std::path::Path;
+use std::{fs, io};
 
 use anyhow::Context as _;
+use backlings_base::encoding::decode;
 use backlings_base::exit::bail_usage;
 use backlings_base::fs_util;
 use backlings_base::paths::nearest_existing;
 use backlings_base::text::count;
 use backlings_course::{ContentHash, escape_controls};
+use backlings_progress::write_atomically;
 use backlings_ui::output;
 
-use super::moodle;
+use super::{comments, moodle};
 use crate::{Grade, Layout, Record, Results};
+
+/// The subdirectory with each file as it was last generated. Comparing with it reveals the comments.
+const GENERATED: &str = ".generated";
 
 /// Rejects a feedback directory that the next run would mistake for a submission.
 pub fn check_location(dir: &Path, class: &Path) -> anyhow::Result<()> {
@@ -30,10 +35,19 @@ pub fn check_location(dir: &Path, class: &Path) -> anyhow::Result<()> {
 
 pub fn write(results: &Results<'_>, dir: &Path) -> anyhow::Result<()> {
     let mut used = HashSet::new();
+    let mut moodle_paths = Vec::new();
+    let is_moodle = results.layout == Some(Layout::Moodle);
     fs::create_dir_all(dir).with_context(|| cannot_write(dir))?;
+
     for record in results.records() {
         let record = record?;
-        save(&dir.join(file_name(&record.submission, &mut used)), &record)?;
+        let name = file_name(&record.submission, &mut used);
+        let with_comments = save(dir, &name, &record, text(&record).as_bytes())?;
+
+        if is_moodle && let Some(path) = moodle::feedback_path(&record) {
+            save(dir, &format!("moodle/{path}"), &record, &with_comments)?;
+            moodle_paths.push(path);
+        }
     }
 
     output::note(format!(
@@ -41,34 +55,54 @@ pub fn write(results: &Results<'_>, dir: &Path) -> anyhow::Result<()> {
         count(used.len(), "feedback file"),
         dir.display()
     ));
-    if results.layout == Some(Layout::Moodle) {
-        write_for_moodle(results, &dir.join("moodle"))?;
+    if is_moodle {
+        let zip = dir.join("moodle.zip");
+        moodle::pack(&dir.join("moodle"), &moodle_paths, &zip)
+            .with_context(|| cannot_write(&zip))?;
+        output::note(format!(
+            "to return the feedback, upload {} to Moodle",
+            zip.display()
+        ));
     }
     Ok(())
 }
 
-/// Writes the feedback to `dir` under the names that Moodle expects, and zips it.
-fn write_for_moodle(results: &Results<'_>, dir: &Path) -> anyhow::Result<()> {
-    let mut paths = Vec::new();
-    for record in results.records() {
-        let record = record?;
-        if let Some(path) = moodle::feedback_path(&record) {
-            save(&dir.join(&path), &record)?;
-            paths.push(path);
+/// Writes `generated` to the file `name`, along with the comments in that file. Returns the result.
+fn save(dir: &Path, name: &str, record: &Record, generated: &[u8]) -> anyhow::Result<Vec<u8>> {
+    let path = dir.join(name);
+    let copy = dir.join(GENERATED).join(name);
+    let previous = read(&copy)?;
+
+    let contents = match read(&path)? {
+        Some(edited) if previous.as_deref() == Some(generated) && !edited.is_empty() => {
+            return Ok(edited);
         }
-    }
+        Some(edited) if previous.as_ref() != Some(&edited) => {
+            let exercises = Vec::from_iter(record.results.iter().map(|it| it.exercise.as_str()));
+            let merged = comments::carry_over(&edited, previous.as_deref(), generated, &exercises);
+            write_atomically(&path, &merged)?;
+            merged
+        }
+        _ => {
+            fs_util::write(&path, generated).with_context(|| cannot_write(&path))?;
+            generated.to_vec()
+        }
+    };
 
-    let zip = dir.with_extension("zip");
-    moodle::pack(dir, &paths, &zip).with_context(|| cannot_write(&zip))?;
-    output::note(format!(
-        "to return the feedback, upload {} to Moodle",
-        zip.display()
-    ));
-    Ok(())
+    fs_util::write(&copy, generated).with_context(|| cannot_write(&copy))?;
+    Ok(contents)
 }
 
-fn save(path: &Path, record: &Record) -> anyhow::Result<()> {
-    fs_util::write(path, text(record)).with_context(|| cannot_write(path))
+/// Reads a file if it exists, and undoes an editor's conversion to UTF-16 or its byte order mark.
+fn read(path: &Path) -> anyhow::Result<Option<Vec<u8>>> {
+    match fs::read(path) {
+        Ok(bytes) => Ok(Some(match decode(&bytes) {
+            Ok(text) => text.as_bytes().to_vec(),
+            Err(_) => bytes,
+        })),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(error).with_context(|| format!("cannot read {}", path.display())),
+    }
 }
 
 fn cannot_write(path: &Path) -> String {

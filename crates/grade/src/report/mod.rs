@@ -3,6 +3,7 @@
 
 mod assignment;
 mod canvas;
+mod comments;
 mod csv;
 pub mod dry_run;
 pub mod feedback;
