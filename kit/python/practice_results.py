@@ -122,6 +122,8 @@ def show_actual(returned: Any, expected: Any) -> str:
     text = show(returned)
     actual = plain_copy(returned)
     is_shortened = "..." in text or "..." in show(expected)
+    if isinstance(expected, list) and text != show(actual):
+        text += "\nTuples and sets are compared as lists."
     if isinstance(actual, (list, str)) and type(actual) is type(expected) and is_shortened:
         for i, (got, wanted) in enumerate(zip(actual, expected)):
             if got != wanted:

@@ -498,3 +498,12 @@ fn deep_python_is_graded_only_on_request() {
         ],
     );
 }
+
+#[test]
+fn a_python_result_is_shown_as_the_type_that_the_code_returned() {
+    let project = workspace();
+    write(&own_file(&project), &answer("return n, {n}"));
+
+    let text = stdout(&project.run(&["run", "double"]));
+    assert_has_all(&text, &["actual:   (2, {2})"]);
+}

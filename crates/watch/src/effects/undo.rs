@@ -57,7 +57,8 @@ impl EffectRunner {
 
         let mut events = Vec::new();
         // The stages of a project share their code, so the current one may need a new verdict.
-        if exercise.code_dir() == self.exercise(self.current).code_dir() {
+        let is_on_screen = exercise.code_dir() == self.exercise(self.current).code_dir();
+        if is_on_screen && self.store.operation_has_steps() {
             events.push(Event::Replaced);
         }
         events.extend(self.reset_report(name, result, &saved));
