@@ -19,7 +19,7 @@ pub struct Options {
     /// List the snapshots, and the revisions that you tested recently
     #[arg(long, conflicts_with_all = ["version", "diff"])]
     list: bool,
-    /// Code to restore, by its ID or number in --list [default: the latest snapshot of your own code]
+    /// Code to restore, by its ID or number in --list [default: the latest snapshot that isn't starting code]
     #[arg(long, value_name = "ID")]
     version: Option<CodeChoice>,
     /// Show what would change, without restoring anything

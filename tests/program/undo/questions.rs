@@ -85,7 +85,7 @@ fn a_part_is_not_offered_if_the_code_is_at_its_start() {
     watch.wait_for_text("long.rs");
     watch.send("x");
     let screen = watch.wait_for("the question", |screen| {
-        screen.contains("1 passed part") && screen.contains("cancel")
+        screen.contains("at the start of part 2") && screen.contains("a start over")
     });
     assert!(!screen.contains("reset this part"), "{screen}");
 

@@ -221,7 +221,7 @@ pub fn missing_snapshots_note(
 }
 
 /// Finds the code that the learner has chosen from [`earlier_code`]. Without a choice, it returns the
-/// first that is the learner's own, unless that is a revision that failed.
+/// first, unless that is starting code or a revision that failed.
 ///
 /// # Errors
 /// It is a usage error if there is no such code.
@@ -250,7 +250,7 @@ pub fn find_earlier_code(
         return Ok(code.clone());
     }
 
-    match candidates.into_iter().find(|it| it.owner == Owner::Learner) {
+    match candidates.into_iter().find(|it| it.owner != Owner::Starter) {
         Some(code) if code.is_milestone(copy.exercise) => Ok(code),
         Some(_) => bail_usage!(
             "no snapshot of {name} differs from your files; to choose among the revisions that \

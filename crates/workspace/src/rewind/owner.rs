@@ -50,14 +50,14 @@ pub(super) fn owner_of<'s>(
             return Owner::Learner;
         };
 
-        if provided.iter().any(|it| is_reference(it, &tree.files)) {
-            return Owner::Reference;
-        }
-        // The code that passed a stage is the learner's, although the next stage starts from it.
-        let is_starter = copy.exercise.is_stage() && project.is_starter(&tree.files);
+        // The code that passed a stage isn't starting code, although the next stage starts from it.
         let is_pass = snapshot.why.ends_with("passed");
-        if is_starter || (!is_pass && project.is_untouched(&Sources::from_files(tree.files))) {
+        let is_start = !is_pass && project.is_untouched(&Sources::from_files(tree.files.clone()));
+
+        if is_start || (copy.exercise.is_stage() && project.is_starter(&tree.files)) {
             Owner::Starter
+        } else if provided.iter().any(|it| is_reference(it, &tree.files)) {
+            Owner::Reference
         } else {
             Owner::Learner
         }
