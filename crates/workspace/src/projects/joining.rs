@@ -1,6 +1,7 @@
 //! Offers the course's code to a learner who joins a project midway, or is stuck in it.
 
 use backlings_course::{Course, CourseError, Exercise, File, Language};
+use backlings_judge::ProjectTree;
 use backlings_progress::Progress;
 use backlings_study::Sequence;
 use backlings_study::note::{CatchUp, JoinReason, StartingCode};
@@ -150,6 +151,17 @@ fn catch_up(stages: &[&Exercise], from: usize) -> CatchUp {
         first: stages[from].name.clone(),
         stages: stages.len() - from,
     }
+}
+
+/// Returns the course's code at the start of a stage, with its map.
+pub(super) fn reference_start(
+    course: &Course,
+    stage: &Exercise,
+    language: Language,
+) -> Result<ProjectTree, CourseError> {
+    let mut files = course.reference_before(stage, language)?;
+    add_map(course, stage, language, &mut files)?;
+    Ok(files.into())
 }
 
 /// Adds the nearest map, if there is one, to the `files` that a stage starts from.

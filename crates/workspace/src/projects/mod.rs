@@ -244,9 +244,7 @@ impl<'a> ProjectCode<'a> {
         let course = self.course;
         let stage = self.stage;
 
-        let mut files = course.reference_before(stage, language)?;
-        joining::add_map(course, stage, language, &mut files)?;
-        let code = ProjectTree::from(files);
+        let code = joining::reference_start(course, stage, language)?;
 
         let mut starts = self.abandoned_starts(store.progress());
         starts.push((stage, code.clone()));

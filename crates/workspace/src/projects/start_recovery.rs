@@ -8,7 +8,7 @@ use backlings_judge::{ProjectTree, list_project};
 use backlings_progress::{Damage, StateError, Store};
 
 use super::error::{ResetError, StartDamage};
-use super::joining::add_map;
+use super::joining::reference_start;
 use super::side_stage::numbered_stages_after;
 use super::snapshot::load_tree;
 use super::starts::StartsDir;
@@ -156,11 +156,7 @@ impl ProjectCode<'_> {
         let references = course
             .project_languages(stage)
             .iter()
-            .filter_map(|&language| {
-                let mut files = course.reference_before(stage, language).ok()?;
-                add_map(course, stage, language, &mut files).ok()?;
-                Some(ProjectTree::from(files))
-            });
+            .filter_map(|&language| reference_start(course, stage, language).ok());
 
         let starts = StartsDir::of(self.workspace);
         passes

@@ -6,7 +6,7 @@ use backlings_progress::{Operation, OperationKind, PartNumber, Progress, Store};
 
 use super::ProjectCode;
 use super::error::ResetError;
-use super::joining::add_map;
+use super::joining::{add_map, reference_start};
 use super::provenance::code_hash;
 use super::replace::Replacement;
 use super::starts::StartsDir;
@@ -51,9 +51,7 @@ impl ProjectCode<'_> {
         let joins = !has_begun && course.previous_stage(stage).is_some();
         let mut starts = self.abandoned_starts(store.progress());
         if joins {
-            let mut start = course.reference_before(stage, language)?;
-            add_map(course, stage, language, &mut start)?;
-            starts.push((stage, ProjectTree::from(start)));
+            starts.push((stage, reference_start(course, stage, language)?));
         }
 
         let mut replacement = Replacement::new(ProjectTree::from(files), starts, "reference");
