@@ -11,11 +11,10 @@ use super::shared::open;
 use super::shared::options::Global;
 
 pub(crate) fn run(global: &Global, dry_run: bool, yes: bool) -> anyhow::Result<()> {
-    let mut opened = open::context(global)?;
     if dry_run {
-        // Closing the workspace could install the roadmap's new exercises.
-        return update_workspace(&mut opened.into_inner(), dry_run, yes);
+        return update_workspace(&mut open::for_preview(global)?, dry_run, yes);
     }
+    let mut opened = open::context(global)?;
     update_workspace(&mut opened, dry_run, yes)
 }
 

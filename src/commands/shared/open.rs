@@ -20,6 +20,13 @@ use super::options::Global;
 
 /// Opens the workspace given by `--workspace`, or the one containing the current directory.
 pub(crate) fn context(global: &Global) -> anyhow::Result<Opened> {
+    let context = for_preview(global)?;
+    repair_manifests(&context);
+    Ok(Opened::new(context))
+}
+
+/// Like [`context`], but leaves cargo's manifests as they are, and installs nothing when it is closed.
+pub(crate) fn for_preview(global: &Global) -> anyhow::Result<Context> {
     let cwd = current_dir()?;
     let workspace = find_workspace(global, &cwd).ok_or_else(|| {
         let place = match &global.workspace {
@@ -28,7 +35,7 @@ pub(crate) fn context(global: &Global) -> anyhow::Result<Opened> {
         };
         not_found(&place)
     })?;
-    at(workspace, global, cwd).map(Opened::new)
+    at(workspace, global, cwd)
 }
 
 /// Returns the error for a `place` that has no workspace.
@@ -55,7 +62,7 @@ pub(crate) fn for_report(global: &Global) -> anyhow::Result<Opened> {
 /// Reopens a workspace to pick up changes made since it was opened.
 pub(crate) fn again(workspace: &Workspace, global: &Global) -> anyhow::Result<Context> {
     let cwd = workspace.root().to_path_buf();
-    at(workspace.clone(), global, cwd)
+    at(workspace.clone(), global, cwd).inspect(repair_manifests)
 }
 
 /// Loads the current workspace's course. Outside a workspace, loads the course given by
@@ -131,12 +138,20 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
         setup::record_start_command(&context.workspace, &command)
             .log_error("recording the command for the VS Code task");
     }
+    Ok(context)
+}
 
-    // A failure only affects cargo and the editor, and the next command tries again.
-    CargoPackages::new(&context.workspace, &context.course)
+/// A failure only affects cargo and the editor, and the next command tries again.
+fn repair_manifests(context: &Context) {
+    let packages = CargoPackages::new(&context.workspace, &context.course);
+    let notes = packages
+        .follow_moved_crates()
+        .log_error("updating the paths of the kit's crates");
+    notes.iter().flatten().for_each(output::note);
+
+    packages
         .follow_move()
         .log_error("updating cargo's files after a move");
-    Ok(context)
 }
 
 fn open_store(workspace: &Workspace) -> anyhow::Result<Store> {

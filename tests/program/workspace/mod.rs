@@ -8,6 +8,7 @@ mod export;
 #[cfg(unix)]
 mod git_repository;
 mod integration;
+mod kit_layout;
 mod nothing_lost;
 #[cfg(unix)]
 mod on_demand;

@@ -28,7 +28,14 @@ pub(super) fn of(course: &Course, official: &Bundle, kit: &[File]) -> anyhow::Re
     }
     files.sort_by(|one, two| one.name.cmp(&two.name));
 
-    if kit.iter().any(|file| official.contains(&file.name)) {
+    // A course may have copied a crate with or without its folder.
+    let mut originals = official.list("kit")?;
+    originals.retain(|path| !path.starts_with("kit/groups/"));
+    let is_copy = |file: &File| {
+        let in_kit = file.name.trim_start_matches("kit");
+        originals.iter().any(|path| path.ends_with(in_kit))
+    };
+    if kit.iter().any(is_copy) {
         files.extend(our_licenses_in("kit/")?);
     }
     Ok(files)

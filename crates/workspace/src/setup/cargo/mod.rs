@@ -12,6 +12,7 @@
 //! use absolute paths and are ignored by git, because another machine may not have their crates.
 
 mod lock_file;
+mod moved_crates;
 pub(super) mod packages;
 pub(super) mod parent_workspace;
 mod repair;
@@ -40,6 +41,12 @@ const REGISTRY_WORKSPACE: &str = "apart";
 
 /// The `exercises` directory, relative to a package in [`PACKAGES`] or [`REGISTRY_WORKSPACE`].
 const RELATIVE_EXERCISES: &str = "../../../exercises";
+
+/// The installed kit, relative to `exercises`.
+const KIT_FROM_EXERCISES: &str = "../.backlings/kit";
+
+/// The installed kit, relative to a package in [`PACKAGES`] or [`REGISTRY_WORKSPACE`].
+const KIT_FROM_PACKAGE: &str = "../../kit";
 
 /// The manifest of the exercises that need no registry, relative to the workspace root.
 const LOCAL_MANIFEST: &str = "exercises/Cargo.toml";
@@ -183,7 +190,7 @@ impl<'a> CargoPackages<'a> {
     /// that were saved.
     fn write_local_package(&self, package: &Package<'_>) -> anyhow::Result<Vec<String>> {
         let workspace = self.workspace;
-        let mut manifest = package.manifest(self.course, ".", "../.backlings/kit")?;
+        let mut manifest = package.manifest(self.course, ".", KIT_FROM_EXERCISES)?;
         if package.exercises.is_empty() {
             let _ = write!(
                 manifest,
@@ -228,7 +235,7 @@ impl<'a> CargoPackages<'a> {
             }
         }
 
-        let manifest = package.manifest(course, exercises, "../../kit")?;
+        let manifest = package.manifest(course, exercises, KIT_FROM_PACKAGE)?;
         Ok(write_changed(&dir.join("Cargo.toml"), manifest.as_bytes())?)
     }
 
