@@ -35,7 +35,9 @@ impl CargoPackages<'_> {
     /// notes about the files that were saved.
     pub(crate) fn repair_packages(&self) -> anyhow::Result<Vec<String>> {
         let has_cargo = files::layout(self.workspace).has_cargo();
-        if !has_cargo || files::is_newer_than(self.workspace, self.course) {
+        // Creating the directory would keep the learner from moving it back.
+        let has_exercises = self.workspace.root().join("exercises").is_dir();
+        if !has_cargo || !has_exercises || files::is_newer_than(self.workspace, self.course) {
             return Ok(Vec::new());
         }
 
