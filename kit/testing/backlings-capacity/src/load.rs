@@ -157,7 +157,9 @@ impl Demand {
             _ if is_too_much(self.hot_writes) => {
                 "Shards can't split one key, and replicas don't share writes."
             }
-            _ if is_too_much(self.hot_load(component)) => "Shards can't split one key.",
+            _ if is_too_much(self.hot_load(component)) => {
+                "Shards can't split one key, but replicas share its reads."
+            }
             _ if is_too_much(component.load(0.0, self.writes) + self.hot_writes) => {
                 "Add shards, because replicas don't share writes."
             }
