@@ -215,7 +215,7 @@ impl Grader<'_> {
                 .as_ref()
         };
 
-        let grade = match self.judge_sources(exercise, sources, worker) {
+        let judge_answer = || match self.judge_sources(exercise, sources, worker) {
             Ok((mut verdict, confirmed)) => {
                 // The answer must be confirmed to pass the same tests as the reference solution.
                 if !confirmed.is_complete {
@@ -226,6 +226,25 @@ impl Grader<'_> {
             }
             Err(reason) => Grade::new(exercise, GradeVerdict::ENVIRONMENT, &reason),
         };
+
+        let solution_passes_now = || {
+            let control = self.judge_solution(exercise, worker);
+            control.is_some_and(|it| it.grade.is_pass())
+        };
+
+        let mut grade = judge_answer();
+        // An answer can break a tool, such as the linker. The machine isn't at fault if that happens
+        // both before and after the solution has passed.
+        if grade.is_environment_error() && solution_passes_now() {
+            grade = judge_answer();
+            if grade.is_environment_error() {
+                let cause = grade.reason.lines().next().unwrap_or_default();
+                let reason = format!(
+                    "The solution passes on this machine, but this answer can't run.\n{cause}"
+                );
+                grade = Grade::new(exercise, GradeVerdict::CRASHED, &reason);
+            }
+        }
 
         if grade.is_pass() {
             return grade;

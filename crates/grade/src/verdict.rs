@@ -22,6 +22,7 @@ pub enum GradeVerdict {
 
 impl GradeVerdict {
     pub const PASSED: Self = Self::Judged(VerdictName::Passed);
+    pub const CRASHED: Self = Self::Judged(VerdictName::Crashed);
     pub const ENVIRONMENT: Self = Self::Judged(VerdictName::Environment);
 
     /// Returns the serialized name.
