@@ -54,11 +54,9 @@ fn a_streak_continues_across_a_daylight_saving_change() {
     let project = with_history("tests_failed", &times);
     // Each run also has to discard the days that the previous run cached.
     for (zone, days) in [(PACIFIC_WITHOUT_DST, 2), (PACIFIC, 3), ("UTC0", 2)] {
-        let text = run_in(zone, &project, &["progress", "--all"]);
-        assert!(
-            text.contains(&format!("longest streak {days} days")),
-            "{zone}: {text}"
-        );
+        let json = run_in(zone, &project, &["progress", "--format", "json"]);
+        let progress: serde_json::Value = serde_json::from_str(&json).unwrap();
+        assert_eq!(progress["longest_streak"], days, "{zone}");
     }
 }
 

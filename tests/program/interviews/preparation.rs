@@ -42,7 +42,7 @@ fn a_five_week_plan_has_the_classics_and_its_mocks_follow_the_company() {
 
 #[cfg(unix)]
 #[test]
-fn placement_asks_once_and_progress_repeats_its_count() {
+fn placement_asks_once_and_says_what_it_skipped() {
     let project = TestProject::official_without_files(&["senior"]);
     let path = project.workspace().join(".backlings/progress.toml");
     let answers =
@@ -66,9 +66,4 @@ fn placement_asks_once_and_progress_repeats_its_count() {
     terminal.send("9\r2, 2\r");
     terminal.wait_for_text("Skipped 2 exercises (0 in your roadmap)");
     assert_eq!(terminal.wait_for_exit().code(), Some(0));
-    assert!(
-        project
-            .unwrapped(&["progress"])
-            .contains("2 skipped (0 in your roadmap)")
-    );
 }

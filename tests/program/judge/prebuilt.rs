@@ -193,7 +193,10 @@ fn prebuilt_tests_read_the_answer_and_give_the_same_verdicts() {
         prebuilt["verdict"],
         installed.project.verdict("number").1["verdict"]
     );
-    assert_has(&prebuilt["messages"].to_string(), "answer.txt is not UTF-8");
+    assert_has(
+        &prebuilt["messages"].to_string(),
+        "answer.txt is not valid UTF-8",
+    );
 
     write(&installed.answer(), "42\n");
     assert_eq!(installed.verdict_without_rust(0, "number")["passed"], 3);

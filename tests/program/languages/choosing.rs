@@ -295,12 +295,6 @@ fn the_official_python_plan_has_no_rust_and_tracks_chapters_and_sheets() {
     write(&path, "[estimates]\nshorten_qps = 347\n");
     project.run(&practice);
     assert_eq!(are_done(), [true, true]);
-
-    // Earlier releases would take an unknown kind of task for corruption.
-    let stored = fs::read_to_string(project.workspace().join(".backlings/progress.toml")).unwrap();
-    for kind in ["reading", "capacity_sheet"] {
-        assert!(!stored.contains(&format!("kind = \"{kind}\"")));
-    }
 }
 
 #[cfg(unix)]

@@ -21,7 +21,7 @@ fn an_exercise_waits_for_a_missing_program() {
     }
     assert_eq!(run(&["run", "first"]).0, Some(3));
     let (_, text) = run(&["list"]);
-    assert!(text.contains("Not counted: 1 skipped exercise."), "{text}");
+    assert!(text.contains("0/2 steps done, 1 skipped."), "{text}");
 }
 
 #[cfg(unix)]

@@ -211,12 +211,13 @@ fn an_earlier_workspace_keeps_its_rust_exercises_only_if_it_has_work_on_them() {
 }
 
 #[test]
-fn trying_one_optional_exercise_changes_nothing_until_it_passes() {
+fn an_optional_exercise_is_listed_once_it_passes_but_never_counts() {
     let project = workspace("python");
     write(&project.file("rust_only"), "// mine");
     assert!(!has_rust(&project));
     project.mark_done("rust_only");
-    assert!(has_rust(&project) && block(&project)["done"] == 1);
+    assert!(has_rust(&project));
+    assert_eq!(block(&project)["done"], 0);
 }
 
 #[test]

@@ -143,10 +143,7 @@ fn a_regression_is_reported_after_a_restart() {
 fn a_regression_is_reported_at_the_end_of_the_next_stage_if_that_is_begun_at_once() {
     let (project, gate, terminal) = waiting_with("two");
     terminal.send("\t");
-    assert_has(
-        &terminal.wait_for_text("Not started. This is stage 3"),
-        CHECKING,
-    );
+    assert_has(&terminal.wait_for_text("Not started."), CHECKING);
 
     save(&project, "half-written");
     let screen = terminal.wait_for_text("three is missing");

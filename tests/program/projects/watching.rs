@@ -179,8 +179,7 @@ fn serve_passes_on_an_invalid_port_so_that_the_failure_can_be_reproduced() {
     );
     let mut serve = project.command(&["serve", "one", "--port", "0"]);
     serve.env("PORT", "0");
-    let screen =
-        Terminal::run(&project.workspace(), serve).wait_for_text("status 2, which is right");
+    let screen = Terminal::run(&project.workspace(), serve).wait_for_text("exited with status 2");
     assert_has(&screen, "PORT=0 is not a port");
     assert_has(&screen, "hello on port 0");
     assert!(!screen.contains("http://"), "{screen}");

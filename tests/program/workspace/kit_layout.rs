@@ -35,7 +35,9 @@ fn add_crate(project: &TestProject, dir: &str) {
     write(&dir.join("src/lib.rs"), "pub const VALUE: u8 = 1;");
 
     // `dev check` generates the group's Cargo package, even if it judges nothing.
-    project.fail(1, &["dev", "check", "--records", "--track", "track"]);
+    let course = project.course_dir();
+    let course = course.to_str().unwrap();
+    project.fail(1, &["dev", "check", "--records", "--track", course]);
 }
 
 fn move_crate(project: &TestProject) {
@@ -60,7 +62,7 @@ fn assert_cargo_passes(dir: &Path, target: &[&str]) {
 fn the_first_command_follows_a_crate_that_has_moved() {
     let project = project_with_crate(FLAT);
     let workspace = project.workspace();
-    let manifest = workspace.join("exercises/Cargo.toml");
+    let manifest = workspace.join(".backlings/apart/own/Cargo.toml");
     let old_manifest = fs::read_to_string(&manifest).unwrap();
     move_crate(&project);
 

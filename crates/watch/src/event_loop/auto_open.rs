@@ -148,7 +148,7 @@ mod tests {
         let mut learner = Learner::new(true);
         for second in 1..=3 {
             assert!(!learner.opens_at(second));
-            learner.play.keys("n");
+            learner.play.keys("nn");
             assert!(!learner.opens_at(second));
         }
         assert!(learner.opens_at(5));
