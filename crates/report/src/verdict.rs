@@ -1,12 +1,14 @@
 //! Describes a verdict on the command line, and says what to do next.
 
+use backlings_base::logging::LogError;
 use backlings_base::paths;
 use backlings_course::{Exercise, ExerciseKind, standard_names};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::Progress;
+use backlings_study::agenda::next_step;
 use backlings_study::note::{Audience, Note};
 use backlings_study::recap::Recap;
-use backlings_study::{PassedParts, passed_parts};
+use backlings_study::{PassedParts, activity, passed_parts};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, invocation, markdown, note, output};
 use backlings_workspace::interviews::{self, Mocks};
@@ -111,10 +113,10 @@ pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<
         lines.extend([String::new(), invocation::message(&advice).into_owned()]);
     }
 
-    let sequence = backlings_study::Sequence::of(&context.course, context.store.progress());
-    // Suggest the next exercise after this one, which may not be the learner's current one.
-    let next = sequence.continue_after(name);
-    if let Some(next) = next.and_then(|it| context.course.exercise(it)) {
+    let course = &context.course;
+    let activity = activity(course, &context.store).log_error("reading the history");
+    let activity = activity.unwrap_or_default();
+    if let Some(next) = next_step::after_pass(course, context.store.progress(), &activity, name) {
         let label = standard_names::label(&next.name, &next.title);
         let name = style.strong(Tone::Info, &label);
         let path = style.paint(Tone::Dim, paths::shown(next.main_path()));

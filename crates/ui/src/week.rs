@@ -22,7 +22,7 @@ pub struct View {
     items: Vec<Item>,
     /// How much is left, and the pace.
     pub facts: String,
-    /// The exercises of earlier weeks that the learner hasn't started.
+    /// The exercises before the next step that the learner hasn't started.
     pub untouched: Vec<String>,
 }
 
@@ -116,10 +116,7 @@ impl View {
         if self.untouched.is_empty() {
             return String::new();
         }
-        format!(
-            "Not started in earlier weeks: {}",
-            first_few(&self.untouched)
-        )
+        format!("Earlier, and not started: {}", first_few(&self.untouched))
     }
 
     /// Describes each of the next few steps, for a page that does its own layout.

@@ -1,5 +1,6 @@
 //! The learner's agenda: how far they are, and what there is to do today.
 
+pub mod next_step;
 pub mod recap;
 pub mod unfinished;
 pub mod week;

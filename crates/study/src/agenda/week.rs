@@ -2,11 +2,10 @@
 
 use backlings_course::Course;
 use backlings_progress::{Activity, Progress};
-use jiff::Timestamp;
 use jiff::civil::Date;
 
+use super::next_step;
 use super::recap::Recap;
-use super::unfinished::is_started;
 use crate::next_exercise::catch_up;
 use crate::roadmap::outline::{Content, Entry, outline, steps_by_week};
 use crate::schedule::{Schedule, ScheduleStatus};
@@ -32,7 +31,7 @@ pub struct Week {
     pub previous: Option<Recap>,
     /// The estimate for the rest of the week or, without a `number`, of the theme.
     pub minutes_left: u32,
-    /// The steps that are still pending in earlier weeks.
+    /// The steps that are still pending before the next one.
     pub left_behind: Vec<Step>,
     pub upcoming: Vec<Upcoming>,
     pub pace: Option<ScheduleStatus>,
@@ -79,7 +78,7 @@ impl Week {
         let units = outline(course, progress);
         let entries: Vec<_> = units.iter().flat_map(|unit| &unit.entries).collect();
         let current = current_exercise(course, progress)?;
-        let next_names = next_exercises(course, progress, activity, &entries);
+        let next_names = next_exercises(course, progress, activity);
 
         let next_name = next_names.first()?;
         let (unit, next_entry) = units.iter().find_map(|unit| {
@@ -99,8 +98,8 @@ impl Week {
             .sum();
         let left_behind = entries
             .iter()
-            .filter(|entry| entry.week.is_some() && entry.week < next_entry.week)
-            .filter(|entry| entry.state == State::Pending)
+            .take_while(|entry| !is_pending_in(entry, next_name))
+            .filter(|entry| entry.week.is_some() && entry.state == State::Pending)
             .filter_map(|entry| entry.step().cloned())
             .collect();
 
@@ -133,56 +132,16 @@ impl Week {
     }
 }
 
-/// Returns the roadmap's next exercises, as they would come if the learner passed each one. They begin
-/// at the learner's place, unless that is in a later week than their work has reached.
-fn next_exercises(
-    course: &Course,
-    progress: &Progress,
-    activity: &Activity,
-    entries: &[&Entry<'_>],
-) -> Vec<String> {
+/// Returns the roadmap's next exercises, as they would come if the learner passed each one.
+fn next_exercises(course: &Course, progress: &Progress, activity: &Activity) -> Vec<String> {
     let mut sequence = Sequence::of_roadmap(course, progress);
-    let week_of = |name: &str| entries.iter().find(|it| is_pending_in(it, name))?.week;
-    let is_open = |name: &&str| sequence.contains(name) && !sequence.has_passed_own_tests(name);
+    let first = next_step::on_roadmap(course, &sequence, progress, activity).map(String::from);
 
-    let latest = latest_work(&sequence, progress, activity);
-    let after_latest = sequence.next(latest).map(|step| step.exercise.as_str());
-    let Some(reached) = latest.filter(is_open).or(after_latest) else {
-        return Vec::new();
-    };
-
-    let place = progress.place().map(|place| sequence.resume_at(place));
-    let first = match place.filter(is_open) {
-        Some(place) if week_of(place) <= week_of(reached) => place,
-        _ => sequence.resume_at(reached),
-    };
-
-    let all = std::iter::successors(Some(first.to_string()), |last| {
+    let all = std::iter::successors(first, |last| {
         sequence.done.insert(last.clone());
         Some(sequence.next(Some(last))?.exercise.clone())
     });
     all.take(LOOKAHEAD).collect()
-}
-
-/// Returns the exercise of the sequence that the learner has most recently worked on. Reviews don't count.
-fn latest_work<'s>(
-    sequence: &'s Sequence,
-    progress: &Progress,
-    activity: &Activity,
-) -> Option<&'s str> {
-    let worked_at = |name: &str| {
-        let effort = activity.exercises.get(name);
-        if let Some(pass) = progress.done.get(name) {
-            Some(effort.and_then(|it| it.first_pass).unwrap_or(pass.at))
-        } else if is_started(progress, activity, name) {
-            Some(effort.and_then(|it| it.last).unwrap_or(Timestamp::MAX))
-        } else {
-            None
-        }
-    };
-
-    let worked_on = sequence.exercises().filter(|it| worked_at(it).is_some());
-    worked_on.max_by_key(|name| worked_at(name))
 }
 
 fn is_pending_in(entry: &Entry<'_>, exercise: &str) -> bool {
@@ -233,6 +192,8 @@ fn merge(entries: &[&Entry<'_>], schedule: &Schedule) -> Upcoming {
 #[cfg(test)]
 mod tests {
     use backlings_course::Language::{self, Go, Python, Rust};
+    #[cfg(unix)]
+    use jiff::Timestamp;
 
     use super::*;
     use crate::fixture::{course, learner};
@@ -279,6 +240,59 @@ mod tests {
 
         progress.pass(&weeks[&7][1], Timestamp::UNIX_EPOCH, "ab");
         assert_eq!(number(&progress), Some(7));
+    }
+
+    /// Returns a junior who has passed everything before `place`, and is there.
+    #[cfg(unix)]
+    fn junior_at(place: &str) -> Progress {
+        let mut progress = on("junior", Python);
+        let sequence = Sequence::of(course(), &progress);
+        for name in sequence.exercises().take_while(|it| *it != place) {
+            progress.pass(name, Timestamp::UNIX_EPOCH, "ab");
+        }
+        progress.set_current(place);
+        progress
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn looking_ahead_does_not_change_the_next_step() {
+        let mut progress = junior_at("chat_broadcast");
+        for later in ["chat_slow_clients", "httpd_bodies", "first_schema"] {
+            progress.set_current(later);
+            let week = week(&progress).unwrap();
+            assert_eq!(week.next_exercise(), Some("chat_broadcast"), "{later}");
+        }
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn steps_that_were_jumped_over_in_the_same_week_are_left_behind() {
+        let weeks = crate::outline::exercises_by_week(&outline(course(), &on("junior", Python)));
+        let names = &weeks[&1];
+        let mut progress = junior_at(&names[0]);
+        progress.pass(&names[2], Timestamp::UNIX_EPOCH, "ab");
+        progress.set_current(&names[3]);
+
+        let week = week(&progress).unwrap();
+        let mut left_behind = Vec::from_iter(week.left_behind.into_iter().map(|it| it.exercise));
+        left_behind.dedup();
+        assert_eq!(week.number, Some(1));
+        assert_eq!(left_behind, names[..2]);
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn a_pass_ahead_of_the_learners_place_leads_back_to_it() {
+        let mut progress = junior_at("httpd_bodies");
+        progress.pass("bash_curl", Timestamp::MAX, "ab");
+
+        let next = next_step::after_pass(course(), &progress, &Activity::default(), "bash_curl");
+        assert_eq!(next.unwrap().name, "httpd_bodies");
+        assert_eq!(
+            week(&progress).unwrap().next_exercise(),
+            Some("httpd_bodies")
+        );
     }
 
     #[test]

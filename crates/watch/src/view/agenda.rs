@@ -81,7 +81,7 @@ fn next_steps(agenda: &Agenda, width: usize, style: &Style) -> Layout {
         layout.add(priority, vec![format!("  {line}")]);
     }
     layout.add(
-        Priority::Medium,
+        Priority::High,
         paragraph(Tone::Info, &view.untouched_note()),
     );
     layout.add(Priority::Low, paragraph(Tone::Dim, &view.why));
