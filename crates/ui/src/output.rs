@@ -41,6 +41,15 @@ pub fn lines<S: AsRef<str>>(lines: impl IntoIterator<Item = S>) -> anyhow::Resul
     Ok(())
 }
 
+/// Like [`lines`], but wraps at word boundaries in a terminal.
+pub fn messages<S: AsRef<str>>(messages: impl IntoIterator<Item = S>) -> anyhow::Result<()> {
+    for message in messages {
+        let message = invocation::message(message.as_ref());
+        text(&wrap_message(&message, columns()))?;
+    }
+    Ok(())
+}
+
 /// Prints text verbatim, adding a final newline if it has none.
 pub fn text(text: &str) -> anyhow::Result<()> {
     let mut out = io::stdout().lock();

@@ -74,7 +74,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
             // A script that names the stage needs no `--yes`.
             let should_ask = !options.yes && prompt::possible();
             if should_ask && !question::confirm(&exercise.name, &losses, None)? {
-                return output::lines([CANCELED]);
+                return output::messages([CANCELED]);
             }
             reset_stage_to(context, &exercise, language, losses)
         }
@@ -102,31 +102,31 @@ fn reset_one(context: &mut Context, exercise: &Exercise, options: &Options) -> a
 
     let should_ask = !options.yes && options.exercises.is_empty();
     if should_ask && !question::confirm(&target, &losses, advice)? {
-        return output::lines([CANCELED]);
+        return output::messages([CANCELED]);
     }
     if options.part {
         return reset_part(context, exercise, losses);
     }
 
     let reset = rewind::reset_selected(context, std::slice::from_ref(exercise))?;
-    output::lines(describe(context, &reset, losses))
+    output::messages(describe(context, &reset, losses))
 }
 
 fn start_over(context: &mut Context, is_confirmed: bool) -> anyhow::Result<()> {
     if !is_confirmed {
         let losses = rewind::lost_to_start_over(context);
         if !question::confirm("the whole course", &losses, None)? {
-            return output::lines([CANCELED]);
+            return output::messages([CANCELED]);
         }
     }
 
     let reset = rewind::start_over(context)?;
     if !context.store.operation_has_steps() {
-        return output::lines(["Nothing to reset: you are at the start of the course."]);
+        return output::messages(["Nothing to reset: you are at the start of the course."]);
     }
 
     let headline = "Started the course over. The hints and solutions are hidden again.";
-    output::lines(describe_bulk(context, headline.into(), &reset))
+    output::messages(describe_bulk(context, headline.into(), &reset))
 }
 
 fn reset_several(
@@ -136,23 +136,23 @@ fn reset_several(
 ) -> anyhow::Result<()> {
     let exercises = rewind::select_to_reset(context, words)?;
     if exercises.is_empty() {
-        return output::lines(["Nothing to reset: you haven't started any of these exercises."]);
+        return output::messages(["Nothing to reset: you haven't started any of these exercises."]);
     }
 
     let names = Vec::from_iter(exercises.iter().map(|exercise| exercise.name.clone()));
     let target = format!("{} ({})", count(names.len(), "exercise"), first_few(&names));
     let losses = rewind::lost_to_reset(context, &exercises);
     if !is_confirmed && !question::confirm(&target, &losses, None)? {
-        return output::lines([CANCELED]);
+        return output::messages([CANCELED]);
     }
 
     let reset = rewind::reset_selected(context, &exercises)?;
     if exercises.len() == 1 {
-        return output::lines(describe(context, &reset, losses));
+        return output::messages(describe(context, &reset, losses));
     }
 
     let headline = format!("Reset {target}.");
-    output::lines(describe_bulk(context, headline, &reset))
+    output::messages(describe_bulk(context, headline, &reset))
 }
 
 fn reset_part(context: &mut Context, exercise: &Exercise, losses: Losses) -> anyhow::Result<()> {
@@ -164,7 +164,7 @@ fn reset_part(context: &mut Context, exercise: &Exercise, losses: Losses) -> any
     let saved = rewind::reset_part(copy, &mut context.store)?;
 
     if !context.store.operation_has_steps() {
-        return output::lines([format!(
+        return output::messages([format!(
             "Nothing to reset: {name} is already at the start of part {part}."
         )]);
     }
@@ -172,10 +172,10 @@ fn reset_part(context: &mut Context, exercise: &Exercise, losses: Losses) -> any
     let mut lines = vec![format!(
         "Reset {name} to the start of part {part}. No pass was removed."
     )];
-    lines.extend(other_losses(losses));
+    lines.extend(other_losses(name, &losses));
     lines.extend(saved.describe(&context.workspace));
     lines.push(WAY_BACK.into());
-    output::lines(lines)
+    output::messages(lines)
 }
 
 fn reset_stage_to(
@@ -201,7 +201,7 @@ fn reset_stage_to(
         lines.push("The earlier stages that you haven't passed now count as skipped.".into());
     }
     lines.extend(consequences(context, &reset, losses));
-    output::lines(lines)
+    output::messages(lines)
 }
 
 /// Describes the reset of one exercise.
@@ -230,19 +230,26 @@ fn describe(context: &Context, reset: &Reset, losses: Losses) -> Vec<String> {
 }
 
 /// Names the losses that a reset's other lines don't mention.
-fn other_losses(losses: Losses) -> Option<String> {
-    let others = Losses {
-        hints: losses.hints,
-        other_stages: losses.other_stages,
-        ..Losses::default()
-    };
-    Some(format!("Removed {}.", others.describe()?))
+fn other_losses(name: &str, losses: &Losses) -> Vec<String> {
+    let mut lines = Vec::new();
+    if losses.hints > 0 {
+        lines.push(format!(
+            "Removed {} for {name}.",
+            count(losses.hints, "hint")
+        ));
+    }
+    if let Some(code) = losses.other_code() {
+        lines.push(format!("That also removed {code}."));
+    }
+    lines
 }
 
 /// Says what the reset of one exercise has removed, and where its code went.
 fn consequences(context: &Context, reset: &Reset, losses: Losses) -> Vec<String> {
     let mut lines = reset.results.describe();
-    lines.extend(other_losses(losses));
+    if let Some(code) = reset.code.first() {
+        lines.extend(other_losses(&code.exercise.name, &losses));
+    }
     if let [name] = &reset.results.removed_passes[..] {
         lines.push(format!(
             "It is pending again. Run `backlings watch {name}` to work on it."
@@ -320,7 +327,7 @@ fn switch_language(
     answers::prefer_version(context.working_copy(new_version))?;
     open::ticket(context, new_version)?;
     let path = paths::shown(new_version.edit_path());
-    output::lines([message, format!("Open {path}")])
+    output::messages([message, format!("Open {path}")])
 }
 
 /// Finds the language that the user named, and checks that it has code to start `stage` from.

@@ -28,7 +28,7 @@ fn a_question_names_the_other_stage_whose_work_is_at_stake() {
     ] {
         let mut terminal = terminal(&project, args);
         terminal.wait_for("the question", |screen| {
-            screen.contains("your work on two") && screen.contains("[y/N]")
+            screen.contains("your code for two") && screen.contains("[y/N]")
         });
         terminal.send("n\r");
         terminal.wait_for_text("Nothing was reset.");
@@ -43,7 +43,10 @@ fn a_named_stage_is_reset_at_once_and_says_what_it_removed() {
     let screen = terminal(&project, &["reset", "one"]).wait_for_text("to go back");
 
     assert!(screen.contains("Removed your pass of one."), "{screen}");
-    assert!(screen.contains("Removed your work on two."), "{screen}");
+    assert!(
+        screen.contains("That also removed your code for two."),
+        "{screen}"
+    );
     assert_eq!(project.read_own("main.sh"), script(""));
 }
 
@@ -55,9 +58,9 @@ fn a_reset_from_the_list_names_the_other_stage_and_keeps_its_result_in_one_row()
     watch.resize(89, 14);
 
     watch.send("lgx");
-    watch.wait_for_text("your work on two");
+    watch.wait_for_text("your code for two");
     watch.send("y");
-    let result = "Reset one, and removed your work on two. Press u to undo.";
+    let result = "Reset one, and removed your code for two. Press u to undo.";
     let screen = watch.wait_for("the result at the first stage", |screen| {
         screen.contains(result) && screen.contains("stage 1/")
     });

@@ -1,7 +1,6 @@
 //! Resets an exercise, and undoes the last operation.
 
 use anyhow::Result;
-use backlings_base::text::first_few;
 use backlings_course::Exercise;
 use backlings_progress::{Direction, Progress};
 use backlings_workspace::files::Saved;
@@ -137,12 +136,10 @@ impl EffectRunner {
 }
 
 fn reset_result(target: &str, losses: &Losses) -> String {
-    if losses.other_stages.is_empty() {
-        return format!("Reset {target}.");
+    match losses.other_code() {
+        Some(code) => format!("Reset {target}, and removed {code}."),
+        None => format!("Reset {target}."),
     }
-
-    let other_stages = first_few(&losses.other_stages);
-    format!("Reset {target}, and removed your work on {other_stages}.")
 }
 
 fn notice_of(sentences: &[String]) -> Option<Event> {

@@ -40,10 +40,20 @@ impl Losses {
                 losses.push(count(number, noun));
             }
         }
-        if !self.other_stages.is_empty() {
-            losses.push(format!("your work on {}", first_few(&self.other_stages)));
-        }
 
-        (!losses.is_empty()).then(|| and_list(&losses))
+        // As the list's last item, the other stages would seem to own everything before them.
+        match self.other_code() {
+            Some(code) if losses.is_empty() => Some(code),
+            Some(code) => Some(format!("{}, as well as {code}", and_list(&losses))),
+            None => (!losses.is_empty()).then(|| and_list(&losses)),
+        }
+    }
+
+    /// Names what the other stages lose, which is only their code.
+    pub fn other_code(&self) -> Option<String> {
+        if self.other_stages.is_empty() {
+            return None;
+        }
+        Some(format!("your code for {}", first_few(&self.other_stages)))
     }
 }
