@@ -218,7 +218,10 @@ fn starting_code(offer: &StartingCode, audience: Audience) -> String {
     let how_to_get = format!("{instruction} to get the starting code in {language}{backup}.");
 
     let how_to_catch_up = |CatchUp { first, stages }: &CatchUp| {
-        let stages = count(*stages, "stage");
+        let stages = match stages {
+            1 => "stage".into(),
+            _ => count(*stages, "stage"),
+        };
         format!("do the {stages} before this one with `backlings watch {first}`")
     };
     match &offer.reason {

@@ -15,16 +15,16 @@ const BUILT: [Priority; 4] = [
     Priority::Medium,
 ];
 
-/// Says what has ended, as in "Week 4 finished, with 2 exercises skipped".
+/// Says what has ended, as in "Week 4 finished, with 2 steps skipped".
 pub fn headline(recap: &Recap) -> String {
     let headline = match recap.week {
         Some(week) if recap.steps.remaining() > 0 => format!("End of week {week}"),
         Some(week) => format!("Week {week} finished"),
         None => "Roadmap finished".into(),
     };
-    match recap.skipped.len() {
+    match recap.steps.skipped {
         0 => headline,
-        skipped => format!("{headline}, with {} skipped", count(skipped, "exercise")),
+        skipped => format!("{headline}, with {} skipped", count(skipped, "step")),
     }
 }
 

@@ -34,7 +34,7 @@ impl Recap {
         Self {
             title: roadmap.map(|it| it.title.clone()).unwrap_or_default(),
             steps: Sequence::of_roadmap(course, progress).completion(),
-            ..Self::of(&entries)
+            ..Self::of(&entries, None)
         }
     }
 
@@ -91,13 +91,12 @@ impl Recap {
             .collect();
 
         Self {
-            week: Some(week),
             title: unit.map(|it| it.theme.clone()).unwrap_or_default(),
-            ..Self::of(&entries)
+            ..Self::of(&entries, Some(week))
         }
     }
 
-    fn of(entries: &[&Entry<'_>]) -> Self {
+    fn of(entries: &[&Entry<'_>], week: Option<u32>) -> Self {
         let exercises_with = |state: State| {
             let entries = entries.iter().filter(|entry| entry.state == state);
             let mut exercises: Vec<_> = entries.filter_map(|entry| entry.exercise()).collect();
@@ -109,9 +108,10 @@ impl Recap {
         let steps = entries.iter().filter(|entry| entry.counts);
 
         Self {
+            week,
             steps: steps.map(|entry| entry.state).collect(),
             skipped: skipped.iter().map(|it| it.name.clone()).collect(),
-            built: built(entries, exercises_with(State::Done)),
+            built: built(entries, exercises_with(State::Done), week),
             pending: pending.iter().map(|it| it.name.clone()).collect(),
             ..Self::default()
         }
@@ -134,7 +134,7 @@ fn has_ended(units: &[Unit<'_>], week: u32) -> bool {
 }
 
 /// Names the work in `entries`, given the exercises that have passed a step in them.
-fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>) -> Vec<String> {
+fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>, week: Option<u32>) -> Vec<String> {
     let is_finished = |exercise: &Exercise| {
         entries.iter().any(|entry| {
             let Some(step) = entry.step() else {
@@ -163,10 +163,11 @@ fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>) -> Vec<String> {
             .iter()
             .filter(|stage| is_finished(stage))
             .collect();
-        let summary = match finished_stages[..] {
-            [] => format!("part of {}", project_stages[0].title),
-            [stage] => stage.title.clone(),
-            _ => count(finished_stages.len(), "stage"),
+        let summary = match (&finished_stages[..], week) {
+            ([], _) => format!("part of {}", project_stages[0].title),
+            ([stage], _) => stage.title.clone(),
+            (stages, Some(week)) => format!("{} in week {week}", count(stages.len(), "stage")),
+            (stages, None) => count(stages.len(), "stage"),
         };
         names.push(format!("The {project} project: {summary}"));
     }
@@ -250,6 +251,20 @@ mod tests {
         let recap = recap_after(&mut progress, &left).unwrap();
         assert_eq!(recap.steps.remaining(), 0);
         assert!(recap_after(&mut progress, &left).is_none());
+    }
+
+    #[test]
+    fn a_count_of_stages_says_which_week_it_covers() {
+        let mut progress = junior();
+        for step in steps_of_week(&progress, 6) {
+            pass(&mut progress, &step);
+        }
+
+        let built = Recap::of_week(&outline(course(), &progress), 6).built;
+        assert!(
+            built.iter().any(|it| it.ends_with(" stages in week 6")),
+            "{built:?}"
+        );
     }
 
     #[test]
