@@ -6,7 +6,7 @@ use backlings_base::text::{self, count};
 use backlings_course::{Course, Exercise, Language, Level};
 use backlings_judge::needs::missing_software;
 use backlings_study::plan::rank;
-use backlings_study::{Completion, Optional, today, why_optional};
+use backlings_study::{Completion, Optional, Sequence, today, why_optional};
 use backlings_ui::{Style, Tone, output};
 
 use super::{Learner, Listing, MISSING_SERVER, MOCK_INTERVIEW};
@@ -39,13 +39,26 @@ pub(super) fn search_results(
 
     let mut lines = emphasis(learner.course, filters, &listing.style)?;
     lines.extend(listing.lines());
-    lines.extend(summary(&listing, &selected));
+    if filters.is_empty() {
+        lines.extend(course_summary(learner, &selected));
+    } else {
+        lines.extend(summary(&listing, &selected));
+    }
     if company_headings.is_some() {
         let note = "These exercises fit the company's emphasis, which doesn't mean that it asks \
                     these questions. `backlings plan` picks the ones that you have time for.";
         lines.extend(text::wrap(note, output::page(), "", ""));
     }
     Ok(lines)
+}
+
+/// Ends a list of the whole course with the roadmap's count, because a second total would be mistaken for it.
+fn course_summary(learner: &Learner<'_>, exercises: &[&Exercise]) -> Vec<String> {
+    let completion = Sequence::of_roadmap(learner.course, learner.progress).completion();
+
+    let mut lines = output::paragraph(&format!("Your roadmap: {completion}."));
+    lines.extend(missing_server_note(learner, exercises));
+    lines
 }
 
 /// Counts the steps of the exercises that a filter has selected, as the roadmap's total does.
@@ -58,7 +71,7 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
             learner.course.is_warm_up(exercise) && why_optional(progress, exercise).is_none()
         });
 
-    let mut summary = Completion::of(progress, counted).to_string();
+    let mut summary = format!("In this list: {}", Completion::of(progress, counted));
     let is_selected = |name: &str| selected.iter().any(|it| it.name == name);
     let started = learner
         .unfinished
@@ -76,8 +89,6 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
             .filter(|exercise| why_optional(progress, exercise) == Some(reason))
             .collect()
     };
-    let mut required = selected.to_vec();
-    required.retain(|exercise| why_optional(progress, exercise).is_none());
 
     let mut left_out = Vec::new();
     if !warm_up.is_empty() {
@@ -98,10 +109,19 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
     }
 
     let mut lines = output::paragraph(&format!("{summary}."));
-    if required.iter().any(|it| missing_software(it).is_some()) {
-        lines.extend(text::wrap(MISSING_SERVER, output::page(), "", ""));
-    }
+    lines.extend(missing_server_note(learner, selected));
     lines
+}
+
+fn missing_server_note(learner: &Learner<'_>, exercises: &[&Exercise]) -> Vec<String> {
+    let is_required = |exercise| why_optional(learner.progress, exercise).is_none();
+    if exercises
+        .iter()
+        .any(|it| is_required(it) && missing_software(it).is_some())
+    {
+        return text::wrap(MISSING_SERVER, output::page(), "", "");
+    }
+    Vec::new()
 }
 
 /// If the filters name one company, sorts the exercises by their value for its interviews and
