@@ -252,7 +252,7 @@ fn consequences(context: &Context, reset: &Reset, losses: Losses) -> Vec<String>
     }
     if let [name] = &reset.results.removed_passes[..] {
         lines.push(format!(
-            "It is pending again. Run `backlings watch {name}` to work on it."
+            "{name} is pending again. Run `backlings watch {name}` to work on it."
         ));
     }
 
