@@ -123,14 +123,21 @@ DEEP_TESTS = (
             "tools/checks/nginx_gateway.py",
         ),
     ),
-    DeepTest("deep_sql_matches_postgres", owns=("kit/testing/sqlcheck/*", "*/sql_first_select/shop.sql")),
+    DeepTest(
+        "deep_sql_matches_postgres", owns=("kit/testing/sqlcheck/*", "*/sql_first_select/shop.sql")
+    ),
     DeepTest("deep_go_settings", owns=PROJECTS),
     DeepTest("deep_projects_pass_in_python", owns=PROJECTS),
     DeepTest("deep_projects_pass_in_go", owns=(*PROJECTS, "tools/setup/go.sh")),
     DeepTest("deep_go_reference_opens", owns=("solutions/22_conduit/*/go.diff",)),
     DeepTest(
         "deep_orders_is_isolated",
-        owns=("kit/projects/ordersbed/*", "kit/tool-sims/awssim/*", "tools/checks/orders_*", "tools/checks/moto_*"),
+        owns=(
+            "kit/projects/ordersbed/*",
+            "kit/tool-sims/awssim/*",
+            "tools/checks/orders_*",
+            "tools/checks/moto_*",
+        ),
     ),
     DeepTest("deep_orders_references", uses=("kit/projects/ordersbed/*",)),
     DeepTest(
@@ -153,7 +160,11 @@ DEEP_TESTS = (
         owns=("crates/diagnosis/src/traces/*", "*/sitecustomize.py", "*/stack_dumps.rs"),
         uses=("kit/services/subprocess/*",),
     ),
-    DeepTest("deep_output", owns=("kit/services/subprocess/*",), uses=("kit/services/socketbed/*", "kit/projects/raftbed/*")),
+    DeepTest(
+        "deep_output",
+        owns=("kit/services/subprocess/*",),
+        uses=("kit/services/socketbed/*", "kit/projects/raftbed/*"),
+    ),
     DeepTest(
         "deep_advice",
         owns=("*/advice/*", "*/remedy/*", "*/mistakes/symptoms.rs", "*/diagnosis/src/choice.rs"),
@@ -198,7 +209,9 @@ DEEP_TESTS = (
     DeepTest("deep_production", uses=PROJECTS, runs_in_ci=False),
     DeepTest("deep_server_stages", runs_in_ci=False),
     DeepTest(
-        "deep_incidents", owns=("kit/simulation/prodsim/*", "crates/ops/src/evidence/*"), runs_in_ci=False
+        "deep_incidents",
+        owns=("kit/simulation/prodsim/*", "crates/ops/src/evidence/*"),
+        runs_in_ci=False,
     ),
     DeepTest("deep_real_tools", owns=(*REAL_TOOLS, "*/real_tools/answers/*"), runs_in_ci=False),
     DeepTest("deep_podman", owns=REAL_TOOLS, runs_in_ci=False),
