@@ -42,7 +42,12 @@ impl CargoPackages<'_> {
         }
 
         log::info!("writing the cargo packages again");
-        self.write_packages(OldPackages::Keep)
+        if self.state_gitignore().is_file() {
+            self.write_packages(OldPackages::Keep)
+        } else {
+            // The packages are incomplete, so one may have joined without its crates.
+            self.write_packages(OldPackages::Remove)
+        }
     }
 
     /// Replaces the lock file if Git has merged two of them into one that cargo rejects.
