@@ -90,7 +90,7 @@ fn rust_exercises_are_optional_and_their_chapters_stay() {
 
         let list = project.unwrapped(&["list"]);
         assert!(
-            list.contains("[Rust]") && list.contains("1 optional"),
+            list.contains("[Rust]") && list.contains("easy optional"),
             "{list}"
         );
         assert!(
