@@ -82,14 +82,16 @@ def exercises() -> dict[str, Exercise]:
 
     found = {}
     for position, outline in enumerate(stats["exercises"]):
+        languages = tuple(map(Language, outline["languages"]))
+        groups = outline["groups"]
         found[outline["name"]] = Exercise(
             name=outline["name"],
             directory=ROOT / outline["directory"],
             section=outline["section"],
             position=position,
             kind=Kind(outline["kind"]),
-            groups=tuple((Language(it), group) for it, group in outline["groups"].items()),
-            languages=tuple(map(Language, outline["languages"])),
+            groups=tuple((it, groups[it]) for it in languages if it in groups),
+            languages=languages,
             project=outline["project"],
             is_side_stage=outline["is_side_stage"],
             needs_server=outline["needs_server"],
