@@ -21,7 +21,8 @@ __unittest = __tracebackhide__ = True  # unittest and pytest omit this file from
 
 _SLACK = 10  # A call may take this many times what its complexity predicts.
 _SAMPLES = 5  # The number of small inputs.
-_REHEARSAL = 16  # The sizes are first divided by this, which stops a very slow answer early.
+_SCALE_DOWN = 16  # The sizes are first divided by this, which stops a very slow answer early.
+_MIN_RATIO = 16  # The large input stays at least this many times as large as a small one.
 _SMALLEST = 16  # Below this size, a call's time says nothing about the algorithm.
 
 _MIN_LIMIT = 0.032  # Two ticks of the coarsest CPU clock, in seconds.
@@ -104,7 +105,7 @@ class _Growth:
     def _attempt(self, small: int, large: int) -> AssertionError | None:
         work = self.rule.work
         costs = self._costs(small)
-        while sum(costs) * work(large) > _BUDGET and large // 2 >= _REHEARSAL * small:
+        while sum(costs) * work(large) > _BUDGET and large // 2 >= _MIN_RATIO * small:
             large //= 2
         limits = [max(_MIN_LIMIT, _SLACK * cost * work(large)) for cost in costs]
 
@@ -165,8 +166,8 @@ def grows(rule: Complexity, small: int, large: int, unit: str) -> Callable[..., 
         @wraps(test)
         def run(self: Any) -> None:
             growth = _Growth(partial(test, self), rule, unit)
-            if small // _REHEARSAL >= _SMALLEST:
-                growth.check(small // _REHEARSAL, large // _REHEARSAL)
+            if small // _SCALE_DOWN >= _SMALLEST:
+                growth.check(small // _SCALE_DOWN, large // _SCALE_DOWN)
             growth.check(small, large)
 
         return run

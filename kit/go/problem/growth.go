@@ -20,8 +20,10 @@ const (
 	slack = 10
 	// smallInputs is the number of inputs that the prediction is based on.
 	smallInputs = 5
-	// rehearsal divides both sizes at first, which stops a very slow answer early.
-	rehearsal = 16
+	// scaleDown divides both sizes at first, which stops a very slow answer early.
+	scaleDown = 16
+	// minRatio is how many times as large as a small input the large one stays.
+	minRatio = 16
 	// smallest is the size below which a call's time says nothing about the algorithm.
 	smallest = 16
 
@@ -83,8 +85,8 @@ type growth struct {
 
 // check returns the failure, or an empty string.
 func (g growth) check(small, large int) string {
-	if small/rehearsal >= smallest {
-		if failure := g.confirmed(small/rehearsal, large/rehearsal); failure != "" {
+	if small/scaleDown >= smallest {
+		if failure := g.confirmed(small/scaleDown, large/scaleDown); failure != "" {
 			return failure
 		}
 	}
@@ -105,7 +107,7 @@ func (g growth) attempt(small, large int) string {
 	for _, cost := range costs {
 		total += cost
 	}
-	for g.predict(total, large) > budget && large/2 >= rehearsal*small {
+	for g.predict(total, large) > budget && large/2 >= minRatio*small {
 		large /= 2
 	}
 

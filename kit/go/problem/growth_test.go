@@ -39,7 +39,7 @@ func TestACheapQuadraticTermFailsAndShowsBothSizes(t *testing.T) {
 O(n) would take about 30 ms.`)
 }
 
-func TestAnExpensiveQuadraticAnswerFailsInTheRehearsal(t *testing.T) {
+func TestAnExpensiveQuadraticAnswerFailsAtTheSmallerSizes(t *testing.T) {
 	failure, largest := judgeModel(func(n int) int { return 50 * n * n })
 	check.Equal(t, "whether it fails", failure != "", true)
 	check.Equal(t, "the largest size", largest, 8_000)

@@ -26,7 +26,9 @@ const SLACK: u32 = 10;
 /// The number of small inputs.
 const SAMPLES: usize = 5;
 /// The sizes are first divided by this, which stops a very slow answer early.
-const REHEARSAL: usize = 16;
+const SCALE_DOWN: usize = 16;
+/// The large input stays at least this many times as large as a small one.
+const MIN_RATIO: usize = 16;
 /// Below this size, a call's time says nothing about the algorithm.
 const SMALLEST: usize = 16;
 
@@ -112,8 +114,8 @@ struct Growth<R> {
 
 impl<R: FnMut(usize, &[Duration]) -> Result<Vec<Duration>, Stop>> Growth<R> {
     fn check(&mut self, small: usize, large: usize) -> Result<(), String> {
-        if small / REHEARSAL >= SMALLEST {
-            self.confirmed(small / REHEARSAL, large / REHEARSAL)?;
+        if small / SCALE_DOWN >= SMALLEST {
+            self.confirmed(small / SCALE_DOWN, large / SCALE_DOWN)?;
         }
         self.confirmed(small, large)
     }
@@ -130,7 +132,7 @@ impl<R: FnMut(usize, &[Duration]) -> Result<Vec<Duration>, Stop>> Growth<R> {
     fn attempt(&mut self, small: usize, mut large: usize) -> Result<Option<String>, String> {
         let rule = self.rule;
         let costs = self.costs(small)?;
-        while rule.predict(costs.iter().sum(), large) > BUDGET && large / 2 >= REHEARSAL * small {
+        while rule.predict(costs.iter().sum(), large) > BUDGET && large / 2 >= MIN_RATIO * small {
             large /= 2;
         }
         let limit = |&cost: &f64| MIN_LIMIT.max(SLACK * rule.predict(cost, large));
@@ -343,7 +345,7 @@ mod tests {
     }
 
     #[test]
-    fn an_expensive_quadratic_answer_fails_in_the_rehearsal() {
+    fn an_expensive_quadratic_answer_fails_at_the_smaller_sizes() {
         let (failure, largest) = judge(|n| 50 * n * n);
         assert!(failure.is_some());
         assert_eq!(largest, 8_000);
