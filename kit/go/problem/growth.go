@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"os"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -95,13 +96,13 @@ func (g growth) check(small, large int) string {
 
 // confirmed returns a failure only if a second attempt confirms it.
 func (g growth) confirmed(small, large int) string {
-	if g.attempt(small, large) == "" {
+	if g.attempt(small, large, &trial{}) == "" {
 		return ""
 	}
-	return g.attempt(small, large)
+	return g.attempt(small, large, &trial{isLast: true})
 }
 
-func (g growth) attempt(small, large int) string {
+func (g growth) attempt(small, large int, final *trial) string {
 	costs := g.costs(small)
 	var total float64
 	for _, cost := range costs {
@@ -111,7 +112,6 @@ func (g growth) attempt(small, large int) string {
 		large /= 2
 	}
 
-	var final trial
 	for _, cost := range costs {
 		expected := g.predict(cost, large)
 		limit := max(minLimit, slack*expected)
@@ -122,7 +122,7 @@ func (g growth) attempt(small, large int) string {
 			g.rule.Name, milliseconds(expected),
 		)})
 	}
-	g.run(large, &final)
+	g.run(large, final)
 	return final.failure
 }
 
@@ -131,6 +131,8 @@ func (g growth) costs(small int) []float64 {
 	var byCall [][]float64
 	// No two inputs are the same, because a cache or the branch predictor would remember them.
 	for size := small; size < small+smallInputs; size++ {
+		// With the collector off, every allocation would pay for a page fault, and hide a mistake that allocates.
+		runtime.GC()
 		var sample trial
 		g.run(size, &sample)
 		for i, elapsed := range sample.times {
@@ -162,7 +164,9 @@ func milliseconds(d time.Duration) string {
 
 // A trial is one run of a test's body. It has a limit for each call, unless the input is small.
 type trial struct {
-	limits  []allowance
+	limits []allowance
+	// isLast means that no other attempt follows if this one fails.
+	isLast  bool
 	times   []time.Duration
 	failure string
 }
@@ -204,11 +208,14 @@ func (tr *trial) supervise(t testing.TB, describe func(overLimit bool) string, w
 		input, _, _ := strings.Cut(describe(true), "\n")
 		return allowed.exceeded + "\ninput: " + input
 	}
-	// A goroutine that was stopped can't be timed again. A call therefore goes on past its limit, until it
-	// either returns and gets another attempt, or has taken longer than noise could explain.
 	l := large
-	l.cpu = allowed.limit + min(max(2*allowed.limit, small.cpu), 2*time.Second)
+	l.cpu = allowed.limit
 	l.tooSlow = &tooSlow
+	if !tr.isLast {
+		// A goroutine that was stopped can't be timed again. A call therefore goes on past its limit, until
+		// it either returns and gets another attempt, or has taken longer than noise could explain.
+		l.cpu += min(max(2*allowed.limit, small.cpu), 2*time.Second)
+	}
 	enforce(t, l, describe, timed)
 
 	tr.times = append(tr.times, elapsed)
