@@ -7,16 +7,14 @@
 //! 1. An in-order traversal of the tree (left subtree, node, right subtree) must yield the input
 //!    list.
 //! 2. The tree must have the minimum possible height. `k` levels can hold up to 2^k - 1 nodes.
-//! 3. The running time must be linear or close to it. Don't shift the remaining items each time you
-//!    remove one.
+//! 3. Take O(n log n) time or better. Don't shift the remaining items each time you remove one.
 //!
 //! Example: `[1, 2, 3, 4, 5]` becomes `3(2(1, -), 5(4, -))`. Other trees with three levels are also
 //! correct. In this notation, `a(b, c)` is a node with its two subtrees, and `-` is an empty
 //! subtree.
 //!
-//! How it's tested: the order and height are checked for lists of 0 to 200 items. 200,000 items of
-//! 64 bytes each must finish within two seconds (a good solution takes a fraction of a second,
-//! while shifting the list for each item takes minutes).
+//! How it's tested: the order and height are checked for lists of 0 to 200 items. The time for
+//! 64,000 items of 64 bytes each is compared with the time for a short list.
 
 /// A binary tree. `None` is the empty tree.
 pub type Tree<T> = Option<Box<TreeNode<T>>>;

@@ -1,5 +1,6 @@
 use super::{Tree, balanced};
-use counted::{big_stack, ends, expect, no_panic};
+use counted::growth::{N_LOG_N, grows};
+use counted::{expect, no_panic};
 
 #[test]
 fn no_items_make_an_empty_tree() {
@@ -37,22 +38,24 @@ fn tree_has_minimum_height() {
 
 #[test]
 fn does_not_shift_items_repeatedly() {
-    ends(|doing| {
-        doing.note(|| "200,000 items of 64 bytes".into());
-        big_stack(|| {
-            let tree = balanced(items(200_000));
-            let mut found = Vec::new();
-            in_order(&tree, &mut found);
-            assert!(
-                found.into_iter().eq(1..=200_000),
-                "the list of 1 to 200,000: items are lost or out of order"
-            );
-            assert!(
-                height(&tree) <= 18,
-                "the list of 1 to 200,000: the tree has {} levels, but 18 are enough",
-                height(&tree)
-            );
-        });
+    grows(N_LOG_N, 500, 64_000, "items", |trial| {
+        let n = trial.size as u32;
+        let sorted = items(n);
+        let tree = trial.time("items of 64 bytes", || balanced(sorted));
+
+        let mut found = Vec::new();
+        in_order(&tree, &mut found);
+        assert!(
+            found.into_iter().eq(1..=n),
+            "the list of 1 to {n}: items are lost or out of order"
+        );
+
+        let levels = height(&tree);
+        let enough = n.ilog2() + 1;
+        assert!(
+            levels <= enough,
+            "the list of 1 to {n}: the tree has {levels} levels, but {enough} are enough"
+        );
     });
 }
 

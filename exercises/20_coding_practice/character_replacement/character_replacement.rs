@@ -7,13 +7,13 @@
 //!    any other letters.
 //! 2. Return the length of the longest substring of identical letters that you can produce.
 //! 3. `text` may be empty, and `k` is between 0 and 10⁶, so it may exceed the length of `text`.
-//! 4. Aim for O(n) time. Trying every substring is too slow.
+//! 4. Take O(n) time. Trying every substring is too slow.
 //!
 //! Example: for `BCACCAB` and `k = 1`, the result is 4, because replacing the first `A` produces
 //! `CCCC`. For `k = 2`, the result is 5.
 //!
 //! How it's tested: the tests cover examples; 2,000 random cases, checked against all substrings;
-//! and strings of up to about 70,000 letters, with a two-second CPU time limit.
+//! and strings of up to about 70,000 letters. One test measures how the time grows with the length.
 
 /// Returns the length of the longest run of one letter after at most `k` replacements.
 pub fn longest_run(text: &str, k: usize) -> usize {

@@ -1,4 +1,5 @@
 use super::longest_run;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{equal, expect, large};
 use seeded::cases;
 
@@ -66,8 +67,13 @@ fn random_cases_match_brute_force() {
 
 #[test]
 fn does_not_try_every_substring() {
-    large("ABC repeated 10,000 times, k = 10,000", || {
-        equal(longest_run(&"ABC".repeat(10_000), 10_000), 15_001)
+    grows(LINEAR, 256, 32_000, "letters", |trial| {
+        let k = trial.size / 6 * 2;
+        let text = "ABC".repeat(k);
+        let longest = trial.time("ABCABC..., with a k of a third of the length", || {
+            longest_run(&text, k)
+        });
+        equal(longest, k / 2 * 3 + 1);
     });
 }
 

@@ -9,7 +9,8 @@
 //! 2. Each copy has the same edges in the same order, and they point to copies. The graph may have
 //!    duplicate edges and self-loops.
 //! 3. Don't modify the original graph.
-//! 4. Make at most `4 n` clones and comparisons of values for `n` nodes.
+//! 4. Make at most `4 n` clones and comparisons of values for `n` nodes, and take time proportional
+//!    to the number of nodes and edges.
 //!
 //! Unlike the well-known problem, this version has directed edges, and its values aren't unique.
 //!
@@ -20,8 +21,8 @@
 //! returns its address, which you can use as a hash map key.
 //!
 //! How it's tested: the tests cover examples and 500 random graphs, traversed side by side with
-//! their copies, as well as a cycle of 40,000 nodes, with a two-second CPU time limit. The stack is
-//! 256 MiB for that test, so recursion is fine.
+//! their copies. The time for a cycle of 32,000 nodes is compared with the time for a short one.
+//! The stack is 256 MiB for that test, so recursion is fine.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -1,9 +1,12 @@
 use super::{NodeRef, clone_graph, new_node};
 use counted::at_most;
+use counted::growth::{LINEAR, grows};
 use counted::problem::bounded::{expect, large, run};
 use seeded::cases;
 use std::collections::HashMap;
 use std::rc::Rc;
+
+type Node = NodeRef<counted::Counted<usize>>;
 
 #[test]
 fn edges_lead_to_copies_in_the_same_order() {
@@ -18,7 +21,7 @@ fn copies_each_node_once() {
     large("a node with 300 edges to equal nodes", u64::MAX, || {
         let mut edges = vec![vec![]; 301];
         edges[0].extend(1..=300);
-        compare(&vec![7; 301], &edges);
+        compare(&vec![7; 301], &edges, clone_graph);
     });
 }
 
@@ -43,17 +46,16 @@ fn random_graphs_match_their_copies() {
 
 #[test]
 fn copies_a_very_long_cycle() {
-    let what = "a cycle of 40,000 nodes. An O(n^2) solution also times out on this input, for \
-                example one that searches a list for each node's copy";
-    large(what, u64::MAX, || {
-        compare(
-            &Vec::from_iter(0..40_000),
-            &Vec::from_iter((1..=40_000).map(|to| vec![to % 40_000])),
-        )
+    grows(LINEAR, 256, 32_000, "nodes", |trial| {
+        let values = Vec::from_iter(0..trial.size);
+        let edges = Vec::from_iter((1..=trial.size).map(|to| vec![to % trial.size]));
+        compare(&values, &edges, |start| {
+            trial.time("one long cycle", || clone_graph(start))
+        });
     });
 }
 
-fn compare(values: &[usize], edges: &[Vec<usize>]) {
+fn compare(values: &[usize], edges: &[Vec<usize>], clone: impl FnOnce(&Node) -> Node) {
     let nodes: Vec<NodeRef<_>> = values
         .iter()
         .map(|&value| new_node(counted::Counted::new(value)))
@@ -61,10 +63,7 @@ fn compare(values: &[usize], edges: &[Vec<usize>]) {
     for (from, list) in nodes.iter().zip(edges) {
         from.borrow_mut().edges = list.iter().map(|&to| Rc::clone(&nodes[to])).collect();
     }
-    let mut open = vec![(
-        0,
-        at_most(4 * nodes.len() as u64, || clone_graph(&nodes[0])),
-    )];
+    let mut open = vec![(0, at_most(4 * nodes.len() as u64, || clone(&nodes[0])))];
     let originals: HashMap<_, _> = nodes.iter().map(Rc::as_ptr).zip(0..).collect();
     let mut copied_from = HashMap::new();
     let mut copies = vec![None; nodes.len()];
@@ -110,6 +109,6 @@ fn compare(values: &[usize], edges: &[Vec<usize>]) {
 fn check(values: &[usize], edges: &[Vec<usize>]) {
     run(
         format_args!("copying from node 0, with the values {values:?} and the edges {edges:?}"),
-        || compare(values, edges),
+        || compare(values, edges, clone_graph),
     );
 }

@@ -14,8 +14,8 @@
 //! take three coins.
 //!
 //! How it's tested: the tests cover examples; 500 random cases, checked by adding one coin at a
-//! time in every possible way; and large amounts, with a two-second CPU time limit. Recursion is
-//! fine.
+//! time in every possible way; and large amounts, which rule out plain recursion. Recursion with
+//! memoization is fine.
 
 /// Returns the minimum number of coins that add up to `amount` (the change-making problem).
 pub fn fewest(coins: &[u32], amount: usize) -> Option<usize> {

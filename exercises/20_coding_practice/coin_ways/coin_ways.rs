@@ -13,7 +13,8 @@
 //! Example: with `[1, 2]`, the amount 4 has three combinations, which use zero, one or two 2s.
 //!
 //! How it's tested: the tests cover examples; 400 random cases, checked by trying every count of
-//! each coin; and large amounts, with a two-second CPU time limit. Recursion is fine.
+//! each coin; and inputs with too many combinations to list. One test measures how the time grows
+//! with the amount. Recursion is fine.
 
 /// Returns the number of combinations that add up to `amount`.
 pub fn ways(coins: &[u32], amount: usize) -> u64 {

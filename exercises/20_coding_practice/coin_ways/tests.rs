@@ -1,5 +1,6 @@
 use super::ways;
 use counted::big_stack;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{equal, expect, large};
 use seeded::cases;
 
@@ -66,8 +67,10 @@ fn solves_each_subproblem_once() {
         let coins: Vec<u32> = (1..=20).map(|i| 2 * i).collect();
         equal(ways(&coins, 601), 0)
     });
-    limited("the amount 50,000 with 1 and 2", || {
-        equal(ways(&[1_u32, 2], 50_000), 25_001)
+
+    grows(LINEAR, 400, 50_000, "cents", |trial| {
+        let count = trial.time("coins of 1 and 2", || ways(&[1_u32, 2], trial.size));
+        equal(count, trial.size as u64 / 2 + 1);
     });
 }
 

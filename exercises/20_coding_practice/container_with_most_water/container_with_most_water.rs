@@ -7,13 +7,13 @@
 //!    one.
 //! 2. Return the largest area for any pair of walls, or 0 if there are fewer than two walls.
 //! 3. The area may not fit in a `u32`.
-//! 4. Aim for O(n) time. Trying every pair is too slow.
+//! 4. Take O(n) time. Trying every pair is too slow.
 //!
 //! Example: for `[2, 7, 3, 1, 6, 2]`, the best pair is the 7 and the 6. They are 3 units apart, so
 //! the area is 3 * 6 = 18.
 //!
-//! How it's tested: the tests cover examples; 1,000 random lists, checked against all pairs; and
-//! lists of 200,000 walls, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and 1,000 random lists, checked against all pairs. The
+//! time for 128,000 walls is compared with the time for a short row.
 
 /// Returns the largest area of water that two of the walls can hold.
 pub fn max_area(heights: &[u32]) -> u64 {

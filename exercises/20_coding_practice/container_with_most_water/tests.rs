@@ -1,5 +1,6 @@
 use super::max_area;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 fn check(heights: &[u32]) {
@@ -48,20 +49,26 @@ fn random_lists_match_brute_force() {
 
 #[test]
 fn does_not_try_every_pair() {
-    large("the heights 1 to 200,000", || {
-        equal(max_area(&Vec::from_iter(1..=200_000)), 10_000_000_000)
-    });
-    large("the heights 200,000 down to 1", || {
-        equal(
-            max_area(&Vec::from_iter((1..=200_000).rev())),
-            10_000_000_000,
-        )
-    });
-    large("the heights 1 to 100,000 and back down to 1", || {
-        let heights = Vec::from_iter((1..=100_000).chain((1..=100_000).rev()));
-        equal(max_area(&heights), 5_000_050_000)
-    });
-    large("200,000 walls of height 7", || {
-        equal(max_area(&vec![7; 200_000]), 7 * 199_999)
+    grows(LINEAR, 1_000, 128_000, "walls", |trial| {
+        let half = trial.size as u64 / 2;
+        let rising = Vec::from_iter(1..=2 * half as u32);
+        let falling = Vec::from_iter(rising.iter().rev().copied());
+        let peak = [&rising[..half as usize], &falling[half as usize..]].concat();
+        let best_of_peak = (1..=half)
+            .map(|h| h * (2 * (half - h) + 1))
+            .fold(0, u64::max);
+
+        for (input, heights, area) in [
+            ("rising heights", rising, half * half),
+            ("falling heights", falling, half * half),
+            ("heights that rise toward the middle", peak, best_of_peak),
+            (
+                "equal heights",
+                vec![7; trial.size],
+                7 * (trial.size as u64 - 1),
+            ),
+        ] {
+            equal(trial.time(input, || max_area(&heights)), area);
+        }
     });
 }

@@ -18,7 +18,8 @@
 //! points to the first copy, whatever its ID is.
 //!
 //! How it's tested: the tests cover examples, random lists of up to eight nodes scattered among
-//! unrelated nodes, and the access count for 50,000 nodes, with a two-second CPU time limit.
+//! unrelated nodes, and the access count for up to 32,000 nodes. That test also measures how the
+//! time grows.
 
 use counted::Arena;
 

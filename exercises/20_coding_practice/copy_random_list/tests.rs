@@ -1,6 +1,7 @@
 use super::{Node, copy_list};
 use counted::Arena;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 use counted::{at_most, big_stack, counts};
 use seeded::{Rng, cases};
 use std::collections::HashMap;
@@ -23,7 +24,11 @@ fn arena_of(len: usize) -> Arena<Node> {
 }
 
 /// Copies a list that is scattered among `others` unrelated nodes, and describes the copy.
-fn copy(entries: &[Entry], others: usize) -> Vec<Entry> {
+fn copy(
+    entries: &[Entry],
+    others: usize,
+    answer: impl FnOnce(&Arena<Node>, Option<usize>, &mut Arena<Node>) -> Option<usize>,
+) -> Vec<Entry> {
     let len = entries.len();
     let mut ids = Vec::from_iter(0..len + others);
     Rng::new(7).shuffle(&mut ids);
@@ -39,7 +44,7 @@ fn copy(entries: &[Entry], others: usize) -> Vec<Entry> {
     let limit = 16 * len as u64;
     let (head, did) = counts(|| {
         at_most(4 * limit + 1_000, || {
-            copy_list(&source, ids.first().copied(), &mut target)
+            answer(&source, ids.first().copied(), &mut target)
         })
     });
     assert!(
@@ -75,7 +80,7 @@ fn check(entries: &[Entry], others: usize) {
     expect(
         format_args!("(value, position of random) = {entries:?}, {others} unrelated nodes"),
         entries.to_vec(),
-        || copy(entries, others),
+        || copy(entries, others, copy_list),
     );
 }
 
@@ -124,8 +129,14 @@ fn copies_random_lists() {
 
 #[test]
 fn uses_linear_time() {
-    large("50,000 nodes, each pointing to its mirror position", || {
-        let entries: Vec<Entry> = (0..50_000).map(|i| (i as i32, Some(49_999 - i))).collect();
-        same_items(&big_stack(|| copy(&entries, 0)), &entries);
+    grows(LINEAR, 256, 32_000, "nodes", |trial| {
+        let last = trial.size - 1;
+        let entries: Vec<Entry> = (0..=last).map(|i| (i as i32, Some(last - i))).collect();
+        let input = "each node points to its mirror position";
+
+        let copied = copy(&entries, 0, |source, head, target| {
+            trial.time(input, || copy_list(source, head, target))
+        });
+        same_items(&copied, &entries);
     });
 }

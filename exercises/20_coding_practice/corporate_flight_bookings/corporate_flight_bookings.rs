@@ -18,8 +18,9 @@
 //! Example: with 4 flights, the bookings `[(0, 2, 5), (1, 3, 2), (2, 2, -4)]` produce
 //! `[5, 7, 3, 2]`.
 //!
-//! How it's tested: the tests cover examples; 1,000 random cases, checked by updating one flight at
-//! a time; and 50,000 long bookings on 100,000 flights, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and 1,000 random cases, checked by updating one flight
+//! at a time. One test measures how the time grows when the bookings become both longer and more
+//! numerous.
 
 /// Returns the total seats for each flight, or `None` if a `(first, last, seats)` is invalid.
 pub fn seats_per_flight(flights: usize, bookings: &[(usize, usize, i32)]) -> Option<Vec<i64>> {

@@ -1,5 +1,6 @@
 use super::seats_per_flight;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 use seeded::cases;
 
 fn check(flights: usize, bookings: &[(usize, usize, i32)]) {
@@ -65,15 +66,15 @@ fn random_cases_match_brute_force() {
 
 #[test]
 fn does_not_visit_every_flight_in_a_range() {
-    large(
-        "100,000 flights; booking i of 50,000 is (i, 99,999 - i, 1)",
-        || {
-            let bookings: Vec<_> = (0..50_000).map(|i| (i, 99_999 - i, 1)).collect();
-            let expected: Vec<i64> = (1..=50_000).chain((1..=50_000).rev()).collect();
-            same_items(
-                &seats_per_flight(100_000, &bookings).unwrap_or_default(),
-                &expected,
-            );
-        },
-    );
+    grows(LINEAR, 500, 64_000, "bookings", |trial| {
+        let flights = 2 * trial.size;
+        let bookings: Vec<_> = (0..trial.size).map(|i| (i, flights - 1 - i, 1)).collect();
+        let rising = 1..=trial.size as i64;
+        let expected: Vec<i64> = rising.clone().chain(rising.rev()).collect();
+
+        let totals = trial.time("nested ranges on twice as many flights", || {
+            seats_per_flight(flights, &bookings)
+        });
+        same_items(&totals.unwrap_or_default(), &expected);
+    });
 }

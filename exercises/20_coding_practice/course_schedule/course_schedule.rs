@@ -13,8 +13,8 @@
 //! is `false`.
 //!
 //! How it's tested: the tests cover examples; random cases, checked against a brute-force solution;
-//! chains of 100,000 courses; and a graph with exponentially many paths. The large inputs have a
-//! two-second CPU time limit.
+//! and a graph with exponentially many paths. The time for chains of 64,000 courses is compared
+//! with the time for short ones.
 
 /// Returns whether all the courses can be taken.
 pub fn can_finish(courses: usize, needs: &[(usize, usize)]) -> bool {

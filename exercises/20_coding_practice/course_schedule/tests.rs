@@ -1,4 +1,5 @@
 use super::can_finish;
+use counted::growth::{LINEAR, grows};
 use counted::{big_stack, ends};
 use seeded::cases;
 use std::fmt::Debug;
@@ -83,18 +84,23 @@ fn random_cases_match_brute_force() {
 
 #[test]
 fn uses_linear_time() {
-    limited("100,000 courses that each require the next", || {
-        let mut needs = Vec::from_iter((1..100_000).map(|b| (b - 1, b)));
-        equal(can_finish(100_000, &needs), true);
-        needs.push((99_999, 0));
-        equal(can_finish(100_000, &needs), false);
-    });
-    limited("100,000 courses that each require the previous one", || {
-        let needs = Vec::from_iter((1..100_000).map(|a| (a, a - 1)));
-        equal(can_finish(100_000, &needs), true);
-    });
     limited("100 courses that each require the next two", || {
         let needs = Vec::from_iter((0..98).flat_map(|a| [(a, a + 1), (a, a + 2)]));
         equal(can_finish(100, &needs), true);
+    });
+
+    grows(LINEAR, 500, 64_000, "courses", |trial| {
+        let n = trial.size;
+        let forward = Vec::from_iter((1..n).map(|b| (b - 1, b)));
+        let backward = Vec::from_iter((1..n).map(|a| (a, a - 1)));
+        let cycle = Vec::from_iter((0..n).map(|a| (a, (a + 1) % n)));
+
+        for (input, needs, expected) in [
+            ("each course requires the next", forward, true),
+            ("each course requires the previous one", backward, true),
+            ("one long cycle", cycle, false),
+        ] {
+            equal(trial.time(input, || can_finish(n, &needs)), expected);
+        }
     });
 }

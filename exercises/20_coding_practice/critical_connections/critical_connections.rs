@@ -17,9 +17,9 @@
 //! Example: for `[(0, 1), (1, 2), (2, 0), (2, 3), (3, 4), (4, 3)]`, the result is `[3]`. The first
 //! three links form a cycle, and the last two back each other up.
 //!
-//! How it's tested: the tests cover examples; all simple graphs with five nodes and random graphs
-//! with parallel links, checked by removing each link; and 45,000 servers, under a two-second CPU
-//! time limit. That test has enough stack for recursion.
+//! How it's tested: the tests cover examples, all simple graphs with five nodes and random graphs
+//! with parallel links, checked by removing each link. They also measure how the time grows up to
+//! 32,000 servers, with enough stack for recursion.
 
 /// Returns the indexes of the bridges, the links whose removal disconnects two servers.
 pub fn critical_links(n: usize, links: &[(usize, usize)]) -> Vec<usize> {

@@ -1,6 +1,6 @@
 use super::critical_links;
-use counted::big_stack;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 use seeded::cases;
 
 fn check(n: usize, links: &[(usize, usize)]) {
@@ -84,39 +84,34 @@ fn random_graphs_match_brute_force() {
 
 #[test]
 fn takes_linear_time() {
-    large(
-        "a ring of 30,000 servers, with 15,000 more attached to it",
-        || {
-            let mut links: Vec<(usize, usize)> =
-                (0..30_000).map(|i| (i, (i + 1) % 30_000)).collect();
-            links.extend((0..15_000).map(|i| (2 * i, 30_000 + i)));
-            same_items(
-                &big_stack(|| sorted_links(45_000, &links)),
-                &Vec::from_iter(30_000..45_000),
-            );
-        },
-    );
+    grows(LINEAR, 256, 32_000, "servers", |trial| {
+        let attached = trial.size / 3;
+        let ring = 2 * attached;
+        let mut links: Vec<(usize, usize)> = (0..ring).map(|i| (i, (i + 1) % ring)).collect();
+        links.extend((0..attached).map(|i| (2 * i, ring + i)));
+
+        let input = "a ring, with half as many servers attached to it";
+        let critical = trial.time(input, || sorted_links(ring + attached, &links));
+        same_items(&critical, &Vec::from_iter(ring..ring + attached));
+    });
 }
 
 #[test]
 fn takes_linear_time_on_a_star_and_on_many_parts() {
-    large(
-        "a star of 45,000 servers, with two links to every other one",
-        || {
-            let mut links: Vec<(usize, usize)> = (1..45_000).map(|i| (0, i)).collect();
-            links.extend((1..45_000).step_by(2).map(|i| (i, 0)));
-            same_items(
-                &big_stack(|| sorted_links(45_000, &links)),
-                &Vec::from_iter((1..44_999).step_by(2)),
-            );
-        },
-    );
-    large("45,000 servers, connected in pairs", || {
-        let links: Vec<(usize, usize)> = (0..22_500).map(|i| (2 * i, 2 * i + 1)).collect();
-        same_items(
-            &big_stack(|| sorted_links(45_000, &links)),
-            &Vec::from_iter(0..22_500),
-        );
+    grows(LINEAR, 256, 32_000, "servers", |trial| {
+        let n = trial.size;
+        let mut links: Vec<(usize, usize)> = (1..n).map(|i| (0, i)).collect();
+        links.extend((1..n).step_by(2).map(|i| (i, 0)));
+        let critical = trial.time("a star, with two links to every other server", || {
+            sorted_links(n, &links)
+        });
+        same_items(&critical, &Vec::from_iter((1..n - 1).step_by(2)));
+
+        let links: Vec<(usize, usize)> = (0..n / 2).map(|i| (2 * i, 2 * i + 1)).collect();
+        let critical = trial.time("servers that are connected in pairs", || {
+            sorted_links(n, &links)
+        });
+        same_items(&critical, &Vec::from_iter(0..n / 2));
     });
 }
 

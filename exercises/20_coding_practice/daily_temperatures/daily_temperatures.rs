@@ -11,8 +11,8 @@
 //!
 //! Example: for `[14, 12, 13, 16, 16]`, the result is `[3, 1, 1, 0, 0]`.
 //!
-//! How it's tested: the tests cover examples; random lists, checked against a brute-force solution;
-//! and lists of 200,000 days, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and random lists, checked against a brute-force
+//! solution. The time for 128,000 days is compared with the time for a short forecast.
 
 /// Returns the number of days from each day to the next warmer one.
 pub fn days_until_warmer(temperatures: &[i32]) -> Vec<usize> {

@@ -1,4 +1,5 @@
 use super::days_until_warmer;
+use counted::growth::{LINEAR, grows};
 use counted::{big_stack, ends};
 use seeded::cases;
 use std::fmt::Debug;
@@ -85,17 +86,16 @@ fn random_lists_match_brute_force() {
 
 #[test]
 fn uses_linear_time() {
-    limited(
-        "199,999 days that get colder, followed by the warmest",
-        || {
-            let temperatures = Vec::from_iter((0..199_999).rev().chain([200_000]));
-            same_items(
-                &days_until_warmer(&temperatures),
-                &Vec::from_iter((0..200_000).rev()),
-            );
-        },
-    );
-    limited("200,000 equal temperatures", || {
-        same_items(&days_until_warmer(&vec![20; 200_000]), &vec![0; 200_000]);
+    grows(LINEAR, 1_000, 128_000, "days", |trial| {
+        let days = trial.size;
+        let colder = Vec::from_iter((0..days as i32 - 1).rev().chain([days as i32]));
+        let waits = trial.time("days that get colder, followed by the warmest", || {
+            days_until_warmer(&colder)
+        });
+        same_items(&waits, &Vec::from_iter((0..days).rev()));
+
+        let steady = vec![20; days];
+        let waits = trial.time("equal temperatures", || days_until_warmer(&steady));
+        same_items(&waits, &vec![0; days]);
     });
 }

@@ -16,9 +16,9 @@
 //! Example: user 1 posts 70, user 2 posts 30, and then user 1 follows user 2. The feed of user 1 is
 //! `[30, 70]`, and the feed of user 2 is `[30]`.
 //!
-//! How it's tested: the tests cover examples; random sequences of calls, checked against one list
-//! of all posts; and 2,000 feeds over 100,000 posts, with a two-second CPU time limit. A peak
-//! memory measurement checks that `feed` doesn't copy all posts.
+//! How it's tested: the tests cover examples and random sequences of calls, checked against one
+//! list of all posts. The time for a feed among about 100,000 posts is compared with that among a
+//! thousand. A peak memory measurement checks that `feed` doesn't copy all posts.
 
 /// Users, their posts and who follows whom.
 #[derive(Debug, Default)]

@@ -1,6 +1,7 @@
 use super::Twitter;
 use Call::{Follow, Post, Unfollow};
 use counted::allocations;
+use counted::growth::{Complexity, grows};
 use counted::problem::{equal, expect, large, run};
 use seeded::cases;
 use std::fmt::Debug;
@@ -110,24 +111,30 @@ fn random_calls_match_model() {
 
 #[test]
 fn feed_does_not_read_every_post() {
-    large(
-        "2,000 feeds of 20 followed users, among 100,000 posts",
-        || {
-            let mut twitter = Twitter::new();
-            for user in 1..=20 {
-                twitter.follow(0, user);
+    let constant = Complexity::new("O(1)", |_| 1.0);
+
+    grows(constant, 800, 100_000, "more posts", |trial| {
+        let mut twitter = Twitter::new();
+        for user in 1..=20 {
+            twitter.follow(0, user);
+        }
+
+        // Every followed user starts with ten posts, so a feed is the same work at any size.
+        let followed = 200 + trial.size as u64 / 2;
+        for id in 0..followed {
+            twitter.post(id as u32 % 20 + 1, id);
+        }
+        for id in followed..200 + trial.size as u64 {
+            twitter.post(99, id);
+        }
+
+        let newest = Vec::from_iter((followed - 10..followed).rev());
+        trial.time("100 feeds of 20 followed users", || {
+            for _ in 0..100 {
+                equal(&twitter.feed(0), &newest);
             }
-            for id in 0..50_000 {
-                twitter.post(id as u32 % 20 + 1, id);
-            }
-            for id in 50_000..100_000 {
-                twitter.post(99, id);
-            }
-            for _ in 0..2_000 {
-                equal(twitter.feed(0), (49_990..50_000).rev().collect());
-            }
-        },
-    );
+        });
+    });
 }
 
 #[test]

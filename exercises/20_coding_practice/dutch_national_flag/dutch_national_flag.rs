@@ -13,8 +13,8 @@
 //! `(2, 4)`.
 //!
 //! How it's tested: the tests cover examples; all lists of up to seven elements with three possible
-//! values; comparison and allocation counts for 20,000 elements; and 600,000 elements, with a
-//! two-second CPU time limit.
+//! values; and comparison and allocation counts for 20,000 elements. The time for 256,000 elements
+//! is compared with the time for a short list.
 
 use std::fmt::Debug;
 

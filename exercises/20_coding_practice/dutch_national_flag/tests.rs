@@ -1,5 +1,6 @@
 use super::partition;
-use counted::problem::{large, run};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, large, run};
 use counted::{Probe, allocations, at_most, counts};
 use seeded::Rng;
 
@@ -153,9 +154,12 @@ fn uses_few_comparisons_when_one_group_has_everything() {
 
 #[test]
 fn does_not_shift_elements() {
-    large("2, 1, 0 repeated 200,000 times with a pivot of 1", || {
-        let mut items = [2_u64, 1, 0].repeat(200_000);
-        let (got, expected) = (partition(&mut items, &1), (200_000, 400_000));
-        assert!(got == expected, "expected {expected:?}, got {got:?}");
+    grows(LINEAR, 2_000, 256_000, "elements", |trial| {
+        let third = trial.size / 3;
+        let mut items = [2_u64, 1, 0].repeat(third);
+        let starts = trial.time("2, 1, 0, 2, 1, 0, ... with a pivot of 1", || {
+            partition(&mut items, &1)
+        });
+        equal(starts, (third, 2 * third));
     });
 }

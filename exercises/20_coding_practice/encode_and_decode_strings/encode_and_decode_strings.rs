@@ -15,9 +15,9 @@
 //! Example: `[]`, `[""]`, `["a,b"]` and `["a", "b"]` need four different encodings.
 //!
 //! How it's tested: the tests accept any format. They cover round trips of examples and random
-//! lists; truncated, corrupted and random messages, for which `decode` must return either `None` or
-//! a list that encodes to exactly that message; and 150,000 strings with a two-second CPU time
-//! limit.
+//! lists, as well as truncated, corrupted and random messages, for which `decode` must return
+//! either `None` or a list that encodes to exactly that message. The time for 64,000 strings is
+//! compared with the time for a short list.
 
 /// Encodes a list of strings as one string.
 pub fn encode(parts: &[&str]) -> String {

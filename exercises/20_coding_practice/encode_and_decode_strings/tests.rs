@@ -1,4 +1,5 @@
 use super::{decode, encode};
+use counted::growth::{LINEAR, grows};
 use counted::problem::{expect, large, run};
 use seeded::{Rng, cases};
 
@@ -94,17 +95,29 @@ fn rejects_truncated_or_corrupted_messages() {
 
 #[test]
 fn takes_linear_time() {
-    large(
-        "one string of 70,000 bytes and 150,000 strings of 20 bytes",
-        || {
-            let long = "x".repeat(70_000);
-            let mut parts = vec!["abcdefghijklmnopqrst"; 150_000];
-            parts.push(&long);
-            let decoded = decode(&encode(&parts)).expect("decode rejected the output of encode");
-            assert!(
-                decoded == parts,
-                "the decoded list differs from the original"
-            );
-        },
-    );
+    grows(LINEAR, 500, 64_000, "strings", |trial| {
+        let parts = vec!["abcdefghijklmnopqrst"; trial.size];
+        let message = trial.time("encoding strings of 20 bytes", || encode(&parts));
+        let decoded = trial.time("decoding strings of 20 bytes", || decode(&message));
+
+        let decoded = decoded.expect("decode rejected the output of encode");
+        assert!(
+            decoded == parts,
+            "the decoded list differs from the original"
+        );
+    });
+}
+
+#[test]
+fn handles_a_long_string() {
+    large("a string of 70,000 bytes after a short one", || {
+        let long = "x".repeat(70_000);
+        let parts = ["abc", &long];
+
+        let decoded = decode(&encode(&parts)).expect("decode rejected the output of encode");
+        assert!(
+            decoded == parts,
+            "the decoded list differs from the original"
+        );
+    });
 }

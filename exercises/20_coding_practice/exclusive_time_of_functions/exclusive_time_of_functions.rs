@@ -21,8 +21,8 @@
 //! (0, Start, 0), (1, Start, 3), (1, End, 7), (0, End, 10)
 //! ```
 //!
-//! How it's tested: the tests cover examples; 1,000 random logs, checked one unit of time at a
-//! time; and a log with 100,000 nested calls, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and 1,000 random logs, checked one unit of time at a
+//! time. One test measures how the time grows with the nesting, up to a depth of 64,000.
 
 /// Whether a call starts or ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

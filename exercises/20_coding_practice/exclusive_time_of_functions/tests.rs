@@ -1,6 +1,7 @@
 use super::Event::{End, Start};
 use super::{Event, exclusive_times};
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 fn check(log: &[(usize, Event, u64)], expected: &[u64]) {
@@ -92,21 +93,23 @@ fn random_logs_match_simulation() {
 
 #[test]
 fn handles_deep_nesting() {
-    large(
-        "100,000 nested calls to function 0; the innermost calls function 1 50,000 times",
-        || {
-            let events = [
-                vec![(0, Start); 100_000],
-                [(1, Start), (1, End)].repeat(50_000),
-                vec![(0, End); 100_000],
-            ]
-            .concat();
-            let log: Vec<_> = events
-                .into_iter()
-                .zip(0..)
-                .map(|((function, event), time)| (function, event, time))
-                .collect();
-            equal(exclusive_times(2, &log), vec![249_999, 50_000]);
-        },
-    );
+    grows(LINEAR, 500, 64_000, "nested calls", |trial| {
+        let depth = trial.size;
+        let inner = depth / 2;
+        let events = [
+            vec![(0, Start); depth],
+            [(1, Start), (1, End)].repeat(inner),
+            vec![(0, End); depth],
+        ]
+        .concat();
+        let log: Vec<_> = events
+            .into_iter()
+            .zip(0..)
+            .map(|((function, event), time)| (function, event, time))
+            .collect();
+
+        let input = "function 0 recurses, and then calls function 1 many times";
+        let times = trial.time(input, || exclusive_times(2, &log));
+        equal(times, vec![(log.len() - 1 - inner) as u64, inner as u64]);
+    });
 }

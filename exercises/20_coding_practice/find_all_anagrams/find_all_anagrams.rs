@@ -15,9 +15,9 @@
 //!
 //! Example: in `streets`, the anagrams of `tree` start at `[1, 2]`. They are `tree` and `reet`.
 //!
-//! How it's tested: the tests cover examples; 2,000 random cases, checked by sorting every
-//! substring; and a text of 100,000 bytes with a word of 50,000 bytes, with a two-second CPU time
-//! limit.
+//! How it's tested: the tests cover examples and 2,000 random cases, checked by sorting every
+//! substring. One test measures how the time grows with the text, while the word stays half as
+//! long.
 
 /// Returns the start index of every anagram of `word` in `text`.
 pub fn find_anagrams(text: &[u8], word: &[u8]) -> Vec<usize> {

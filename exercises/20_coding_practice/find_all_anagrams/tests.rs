@@ -1,4 +1,5 @@
 use super::find_anagrams;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{expect, large, same_items};
 use seeded::cases;
 
@@ -79,13 +80,12 @@ fn handles_large_counts() {
 
 #[test]
 fn does_not_recount_each_substring() {
-    large(
-        "abcd repeated 25,000 times; the word is dcba repeated 12,500 times",
-        || {
-            same_items(
-                &find_anagrams(&b"abcd".repeat(25_000), &b"dcba".repeat(12_500)),
-                &Vec::from_iter(0..=50_000),
-            );
-        },
-    );
+    grows(LINEAR, 500, 64_000, "bytes", |trial| {
+        let text = b"abcd".repeat(trial.size / 4);
+        let word = b"dcba".repeat(trial.size / 8);
+        let input = "abcdabcd..., and the word dcbadcba..., which is half as long";
+
+        let starts = trial.time(input, || find_anagrams(&text, &word));
+        same_items(&starts, &Vec::from_iter(0..=text.len() - word.len()));
+    });
 }

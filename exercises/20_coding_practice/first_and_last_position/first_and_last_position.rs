@@ -15,9 +15,9 @@
 //!
 //! Example: in `[2, 5, 5, 5, 9]`, the range of 5 is `1..4`, and the range of 7 is `4..4`.
 //!
-//! How it's tested: the tests cover examples; all sorted lists of up to six elements with three
-//! possible values, checked against a linear scan; and thousands of searches in a million elements,
-//! with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and all sorted lists of up to six elements with three
+//! possible values, checked against a linear scan. The time to search 256,000 elements is compared
+//! with the time to search a short array.
 
 use std::ops::Range;
 

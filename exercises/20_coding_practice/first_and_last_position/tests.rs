@@ -1,5 +1,6 @@
 use super::find_range;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LOG_N, grows};
+use counted::problem::{equal, expect};
 
 /// Returns all lists of up to `max_len` of these values, shortest first.
 fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {
@@ -69,30 +70,37 @@ fn short_lists_match_linear_scan() {
 
 #[test]
 fn uses_logarithmic_time() {
-    for copies in [1, 1_000, 1_000_000] {
-        large(
-            &format!("10,000 searches in a million elements, with {copies} copies of each value"),
-            move || {
-                let sorted: Vec<i64> = (0..1_000_000).map(|i| i / copies).collect();
-                for index in (0..1_000_000).step_by(100) {
-                    let target = sorted[index];
-                    let start = (target * copies) as usize;
-                    equal(find_range(&sorted, target), start..start + copies as usize);
+    grows(LOG_N, 2_000, 256_000, "elements", |trial| {
+        let len = trial.size;
+        for (values, copies) in [
+            ("distinct values", 1),
+            ("three long runs", len.div_ceil(3)),
+            ("equal values", len),
+        ] {
+            let sorted: Vec<i64> = (0..len).map(|i| (i / copies) as i64).collect();
+
+            trial.time(&format!("1,000 searches in {values}"), || {
+                for index in (0..1_000).map(|i| i * len / 1_000) {
+                    let start = index / copies * copies;
+                    equal(
+                        find_range(&sorted, sorted[index]),
+                        start..len.min(start + copies),
+                    );
                 }
-            },
-        );
-    }
+            });
+        }
+    });
 }
 
 #[test]
 fn missing_target_takes_logarithmic_time() {
-    large(
-        "10,000 searches for odd numbers in a million even ones",
-        || {
-            let sorted: Vec<i64> = (0..1_000_000).map(|i| 2 * i).collect();
-            for index in (0..=1_000_000).step_by(100) {
+    grows(LOG_N, 2_000, 256_000, "elements", |trial| {
+        let sorted: Vec<i64> = (0..trial.size as i64).map(|i| 2 * i).collect();
+
+        trial.time("1,000 searches for odd numbers among even ones", || {
+            for index in (0..1_000).map(|i| i * trial.size / 999) {
                 equal(find_range(&sorted, 2 * index as i64 - 1), index..index);
             }
-        },
-    );
+        });
+    });
 }

@@ -8,15 +8,14 @@
 //!    characters.
 //! 2. Return its position as a byte offset, as in `&s[at..]`, not as a character index.
 //! 3. If there is no unique character, return `None`.
-//! 4. The running time must be better than O(n²).
+//! 4. Take O(n log n) time or better.
 //!
 //! Example: in "größer", every letter except `r` occurs once, so the result is `Some((0, 'g'))`.
 //! For "ßaß" it is `Some((2, 'a'))`, because `ß` takes two bytes.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as 3,000 random strings checked
-//! against a brute-force count of each character. A string of 60,000 distinct characters, repeated
-//! twice and followed by one unique character, must finish within two seconds (counting takes a
-//! fraction of a second, while searching the string for each character takes minutes).
+//! against a brute-force count of each character. The time for a string with 60,000 distinct
+//! characters is compared with the time for a short one.
 
 use std::collections::HashMap;
 

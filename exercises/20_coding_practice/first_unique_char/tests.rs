@@ -1,5 +1,7 @@
 use super::first_unique;
 use counted::expect;
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::{equal, large};
 
 #[track_caller]
 fn check(s: &str, expected: Option<(usize, char)>) {
@@ -82,22 +84,15 @@ fn random_strings_match_brute_force() {
 
 #[test]
 fn many_distinct_characters_are_not_quadratic() {
-    counted::ends(|doing| {
-        doing.note(|| "60,000 distinct characters repeated twice, then a unique one".into());
-        let once = String::from_iter(('\u{10000}'..).take(60_000));
+    grows(N_LOG_N, 480, 60_000, "distinct characters", |trial| {
+        let once = String::from_iter(('\u{10000}'..).take(trial.size));
         let s = format!("{once}{once}x");
-        expect!(
-            first_unique(&s),
-            Some((s.len() - 1, 'x')),
-            "60,000 distinct characters repeated twice, then one x"
-        );
+        let found = trial.time("every character twice, and then one x", || first_unique(&s));
+        equal(found, Some((s.len() - 1, 'x')));
     });
-    counted::ends(|doing| {
-        doing.note(|| "'a' repeated 65,537 times".into());
-        expect!(
-            first_unique(&"a".repeat(65_537)),
-            None,
-            "'a' repeated 65,537 times"
-        );
+
+    // The counts may not fit in 16 bits.
+    large("'a' repeated 65,537 times", || {
+        equal(first_unique(&"a".repeat(65_537)), None)
     });
 }

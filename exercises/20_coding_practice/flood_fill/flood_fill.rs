@@ -14,9 +14,8 @@
 //!
 //! How it's tested: the tests cover examples for each rule, as well as all 512 two-color 3-by-3
 //! images from every starting cell, checked against a reference that makes repeated passes over the
-//! image. A corridor that winds through a 500-by-500 grid must be filled within two seconds (a good
-//! solution takes a fraction of a second, while repeated passes take minutes). The stack is 256
-//! MiB, so recursion is fine.
+//! image. The time to fill a corridor that winds through 128,000 cells is compared with the time
+//! for a small grid. The stack is 256 MiB, so recursion is fine.
 
 /// Recolors the region that contains the given cell.
 pub fn fill(image: &mut [Vec<u8>], row: usize, col: usize, color: u8) {

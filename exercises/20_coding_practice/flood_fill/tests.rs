@@ -1,4 +1,5 @@
 use super::fill;
+use counted::growth::{LINEAR, grows};
 use counted::{big_stack, ends, expect, no_panic};
 
 #[track_caller]
@@ -126,31 +127,30 @@ fn all_small_images_match_reference() {
 
 #[test]
 fn very_long_corridors_are_filled() {
-    ends(|doing| {
-        doing.note(|| "a corridor of 125,250 cells in a 500-by-500 grid".into());
+    grows(LINEAR, 1_000, 128_000, "cells", |trial| {
+        let side = trial.size.isqrt();
         // Rows 0, 2, 4, ... are open and are joined by single cells at alternating ends, starting
         // on the right.
         let open = |row: usize, col: usize| {
-            row.is_multiple_of(2) || col == if row % 4 == 1 { 499 } else { 0 }
+            row.is_multiple_of(2) || col == if row % 4 == 1 { side - 1 } else { 0 }
         };
         let image = |color: u8| -> Vec<Vec<u8>> {
-            (0..500)
+            (0..side)
                 .map(|row| {
-                    (0..500)
+                    (0..side)
                         .map(|col| if open(row, col) { color } else { 0 })
                         .collect()
                 })
                 .collect()
         };
+
         let mut filled = image(1);
-        big_stack(|| fill(&mut filled, 0, 0, 7));
+        trial.time("a corridor that winds through a square grid", || {
+            fill(&mut filled, 0, 0, 7)
+        });
         for (row, expected) in image(7).iter().enumerate() {
             for (column, color) in expected.iter().enumerate() {
-                expect!(
-                    filled[row][column],
-                    *color,
-                    "a corridor in a 500-by-500 grid: row {row}, column {column}"
-                );
+                expect!(filled[row][column], *color, "row {row}, column {column}");
             }
         }
     });

@@ -16,8 +16,8 @@
 //! Example: with `fuel = [3, 1, 6]` and `cost = [2, 5, 3]`, the result is `Some(2)`. The van
 //! arrives at the next three stations with 3, 4 and 0 units.
 //!
-//! How it's tested: the tests cover examples; random routes of up to eight stations, checked by
-//! trying every start; and 200,000 stations, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and random routes of up to eight stations, checked by
+//! trying every start. The time for 128,000 stations is compared with the time for a short route.
 
 /// Returns a station from which the van can complete the circuit.
 pub fn starting_station(fuel: &[u64], cost: &[u64]) -> Option<usize> {

@@ -1,5 +1,6 @@
 use super::starting_station;
-use counted::problem::{equal, expect, large, run};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect, run};
 use seeded::cases;
 
 fn check(fuel: &[u64], cost: &[u64], expected: Option<usize>) {
@@ -66,10 +67,16 @@ fn random_routes_match_brute_force() {
 
 #[test]
 fn uses_linear_time() {
-    large("200,000 stations, of which only the last works", || {
-        let (mut fuel, mut cost) = (vec![1; 200_000], vec![1; 200_000]);
-        cost[199_998] = 2;
-        fuel[199_999] = 2;
-        equal(starting_station(&fuel, &cost), Some(199_999));
+    grows(LINEAR, 1_000, 128_000, "stations", |trial| {
+        let last = trial.size - 1;
+        let mut fuel = vec![1; trial.size];
+        let mut cost = vec![1; trial.size];
+        cost[last - 1] = 2;
+        fuel[last] = 2;
+
+        let start = trial.time("only the last station works", || {
+            starting_station(&fuel, &cost)
+        });
+        equal(start, Some(last));
     });
 }

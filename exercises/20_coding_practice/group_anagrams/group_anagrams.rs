@@ -12,8 +12,8 @@
 //! Example: `["stop", "era", "pots", "stoop", "are"]` produces
 //! `[["stop", "pots"], ["era", "are"], ["stoop"]]`.
 //!
-//! How it's tested: the tests cover examples; 500 random lists, checked against a comparison with
-//! every group; and 32,768 words in different groups, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and 500 random lists, checked against a comparison
+//! with every group. The time per word with 32,000 groups is compared with that for a few hundred.
 
 /// Groups the words that are anagrams of each other.
 pub fn group_anagrams<'a>(words: &[&'a str]) -> Vec<Vec<&'a str>> {

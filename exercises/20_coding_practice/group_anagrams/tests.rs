@@ -1,5 +1,6 @@
 use super::group_anagrams;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 use seeded::cases;
 
 /// Sorts the groups and their words, because any order is accepted.
@@ -87,16 +88,20 @@ fn random_lists_match_brute_force() {
 
 #[test]
 fn does_not_compare_with_every_group() {
-    large("one word for each subset of the letters a to o", || {
+    grows(LINEAR, 256, 32_000, "words", |trial| {
         let mut words = vec![String::new()];
-        for letter in 'a'..='o' {
-            for i in 0..words.len() {
-                words.push(format!("{letter}{}", words[i]));
-            }
+        for i in 1..trial.size {
+            // The bits of `i` select the letters.
+            let bit = i.ilog2();
+            let letter = char::from(b'a' + bit as u8);
+            words.push(format!("{letter}{}", words[i - (1 << bit)]));
         }
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        let groups = normalized(group_anagrams(&words));
+
+        let groups = trial.time("each word is a different set of letters", || {
+            group_anagrams(&words)
+        });
         let expected = normalized(words.iter().map(|&word| vec![word]).collect());
-        same_items(&groups, &expected);
+        same_items(&normalized(groups), &expected);
     });
 }

@@ -14,9 +14,9 @@
 //! Before you start: scan from left to right. When do you find out that a rectangle can't get any
 //! wider, and what do you need to know about it at that point?
 //!
-//! How it's tested: the tests cover examples; all lists of up to five bars with four possible
-//! heights, and longer random lists, checked against all ranges; and 70,000 bars in several shapes,
-//! with a two-second CPU time limit.
+//! How it's tested: the tests cover examples, all lists of up to five bars with four possible
+//! heights, and longer random lists, checked against all ranges. They also measure how the time
+//! grows on up to 64,000 bars in several shapes.
 
 /// Returns the area of the largest rectangle under the bars.
 pub fn largest_rectangle(heights: &[u64]) -> u64 {

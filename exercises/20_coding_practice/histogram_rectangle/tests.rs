@@ -1,5 +1,6 @@
 use super::largest_rectangle;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 #[test]
@@ -45,16 +46,17 @@ fn short_lists_match_brute_force() {
 
 #[test]
 fn runs_in_linear_time() {
-    for (how, heights, area) in [
-        ("equal", vec![2_u64; 70_000], 140_000),
-        ("empty", vec![0; 70_000], 0),
-        ("rising", (0..70_000).collect(), 1_225_000_000),
-        ("falling", (0..70_000).rev().collect(), 1_225_000_000),
-    ] {
-        large(&format!("70,000 {how} bars"), move || {
-            equal(largest_rectangle(&heights), area)
-        });
-    }
+    grows(LINEAR, 500, 64_000, "bars", |trial| {
+        let n = trial.size as u64;
+        for (input, heights, area) in [
+            ("equal heights", vec![2_u64; trial.size], 2 * n),
+            ("heights of 0", vec![0; trial.size], 0),
+            ("rising heights", (0..n).collect(), n * n / 4),
+            ("falling heights", (0..n).rev().collect(), n * n / 4),
+        ] {
+            equal(trial.time(input, || largest_rectangle(&heights)), area);
+        }
+    });
 }
 
 /// Returns all lists of up to `most` of these values, shortest first.

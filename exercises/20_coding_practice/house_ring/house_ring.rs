@@ -15,8 +15,8 @@
 //! Before you start: you can never choose both the first and the last house. What is left of the
 //! circle if you remove one of them?
 //!
-//! How it's tested: the tests cover examples; 500 random inputs, checked against all subsets; and
-//! 50,001 houses, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and 500 random inputs, checked against all subsets.
+//! The time for 50,000 houses is compared with the time for a small circle.
 
 /// Returns the maximum sum of offers with no two adjacent in the circle (House Robber II).
 pub fn best_ring(offers: &[u32]) -> u64 {

@@ -1,5 +1,6 @@
 use super::best_ring;
 use counted::big_stack;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{equal, expect, large};
 use seeded::cases;
 
@@ -65,10 +66,15 @@ fn random_inputs_match_brute_force() {
 
 #[test]
 fn solves_each_subproblem_once() {
-    limited("50,001 offers of 1", || {
-        equal(best_ring(&vec![1_u32; 50_001]), 25_000)
-    });
     limited("1,000 offers of 0", || equal(best_ring(&[0_u32; 1_000]), 0));
+
+    grows(LINEAR, 400, 50_000, "houses", |trial| {
+        let offers = vec![1_u32; trial.size];
+        equal(
+            trial.time("offers of 1", || best_ring(&offers)),
+            trial.size as u64 / 2,
+        );
+    });
 }
 
 /// Runs a test with a CPU time limit and enough stack for recursion.

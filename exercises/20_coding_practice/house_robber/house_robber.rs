@@ -11,8 +11,8 @@
 //!
 //! Example: `[5, 1, 2, 6]` returns 11, from the first and last houses.
 //!
-//! How it's tested: the tests cover examples; random inputs, checked against all subsets; and
-//! 100,001 houses, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and random inputs, checked against all subsets. The
+//! time for 100,000 houses is compared with the time for a short street.
 
 /// Returns the maximum sum of offers with no two adjacent.
 pub fn best_total(offers: &[u32]) -> u64 {

@@ -1,4 +1,5 @@
 use super::best_total;
+use counted::growth::{LINEAR, grows};
 use counted::{big_stack, ends};
 use seeded::cases;
 use std::fmt::Debug;
@@ -70,8 +71,13 @@ fn random_inputs_match_brute_force() {
 
 #[test]
 fn uses_linear_time() {
-    limited("100,001 offers of 1", || {
-        equal(best_total(&vec![1; 100_001]), 50_001)
-    });
     limited("1,000 offers of 0", || equal(best_total(&[0; 1_000]), 0));
+
+    grows(LINEAR, 800, 100_000, "houses", |trial| {
+        let offers = vec![1; trial.size];
+        equal(
+            trial.time("offers of 1", || best_total(&offers)),
+            trial.size.div_ceil(2) as u64,
+        );
+    });
 }

@@ -14,8 +14,8 @@
 //! Example: inserting `(4, 10)` into `[(0, 1), (3, 5), (10, 12), (15, 16)]` results in
 //! `[(0, 1), (3, 12), (15, 16)]`.
 //!
-//! How it's tested: the tests cover examples; every valid list with endpoints from 0 to 6, with
-//! every new interval; and 400,000 intervals, with a two-second CPU time limit.
+//! How it's tested: the tests cover examples and every valid list with endpoints from 0 to 6, with
+//! every new interval. The time for 128,000 intervals is compared with the time for a short list.
 
 /// Returns the sorted, non-overlapping intervals that cover `intervals` and `new`.
 pub fn insert(intervals: &[(i64, i64)], new: (i64, i64)) -> Vec<(i64, i64)> {

@@ -1,5 +1,6 @@
 use super::insert;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 
 type Interval = (i64, i64);
 
@@ -90,23 +91,34 @@ fn all_small_inputs_match_brute_force() {
 
 #[test]
 fn absorbs_many_intervals_in_linear_time() {
-    large("400,000 intervals, all inside the new one", || {
-        let intervals: Vec<Interval> = (0..400_000).map(|i| (3 * i, 3 * i + 1)).collect();
-        same_items(&insert(&intervals, (-1, 2_000_000)), &[(-1, 2_000_000)]);
+    grows(LINEAR, 1_000, 128_000, "intervals", |trial| {
+        let count = trial.size as i64;
+        let intervals: Vec<Interval> = (0..count).map(|i| (3 * i, 3 * i + 1)).collect();
+        let new = (-1, 5 * count);
+
+        let merged = trial.time("the new interval covers all the others", || {
+            insert(&intervals, new)
+        });
+        same_items(&merged, &[new]);
     });
 }
 
 #[test]
 fn keeps_many_intervals_in_linear_time() {
-    for index in [0, 200_000, 400_000] {
-        large(
-            &format!("400,000 intervals, with the new one in the gap at index {index}"),
-            move || {
-                let expected: Vec<Interval> = (0..=400_000).map(|i| (3 * i, 3 * i + 1)).collect();
-                let mut intervals = expected.clone();
-                let new = intervals.remove(index);
-                same_items(&insert(&intervals, new), &expected);
-            },
-        );
-    }
+    grows(LINEAR, 1_000, 128_000, "intervals", |trial| {
+        let expected: Vec<Interval> = (0..=trial.size as i64)
+            .map(|i| (3 * i, 3 * i + 1))
+            .collect();
+
+        for (place, index) in [
+            ("first", 0),
+            ("in the middle", trial.size / 2),
+            ("last", trial.size),
+        ] {
+            let mut intervals = expected.clone();
+            let new = intervals.remove(index);
+            let input = format!("the new interval overlaps nothing, and belongs {place}");
+            same_items(&trial.time(&input, || insert(&intervals, new)), &expected);
+        }
+    });
 }

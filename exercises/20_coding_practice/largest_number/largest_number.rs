@@ -16,7 +16,7 @@
 //! Example: `[52, 8, 5, 57]` forms `"857552"`, in the order 8, 57, 5, 52.
 //!
 //! How it's tested: the tests cover examples; random lists of up to five numbers, checked against
-//! all permutations; and 20,000 numbers, with a two-second CPU time limit.
+//! all permutations; and up to 20,000 shuffled, sorted or equal numbers, timed against short lists.
 
 /// Returns the largest concatenation of all the numbers.
 pub fn largest_number(numbers: &[u64]) -> String {

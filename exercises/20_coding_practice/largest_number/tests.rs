@@ -1,5 +1,6 @@
 use super::largest_number;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{N_LOG_N, Trial, grows};
+use counted::problem::{expect, same_items};
 use seeded::{Rng, cases};
 
 fn check(numbers: &[u64], expected: &str) {
@@ -86,33 +87,30 @@ fn numbers_with_long_shared_prefixes_match_brute_force() {
 
 #[test]
 fn handles_many_numbers() {
-    large("the numbers 10000..30000, shuffled", || {
-        let mut numbers = Vec::from_iter(10_000..30_000);
-        let expected: Vec<char> = numbers
-            .iter()
-            .rev()
-            .map(u64::to_string)
-            .collect::<String>()
-            .chars()
-            .collect();
-        Rng::new(1).shuffle(&mut numbers);
-        same_items(&Vec::from_iter(largest_number(&numbers).chars()), &expected);
+    grows(N_LOG_N, 160, 20_000, "numbers", |trial| {
+        let mut numbers = Vec::from_iter((10_000..).take(trial.size));
+        Rng::new(trial.seed).shuffle(&mut numbers);
+        check_timed(trial, "shuffled five-digit numbers", numbers);
     });
+}
+
+/// Times a call on numbers of equal length, whose best order is descending.
+fn check_timed(trial: &Trial, input: &str, mut numbers: Vec<u64>) {
+    let got = trial.time(input, || largest_number(&numbers));
+
+    numbers.sort_unstable();
+    let expected: String = numbers.iter().rev().map(u64::to_string).collect();
+    same_items(
+        &Vec::from_iter(got.chars()),
+        &Vec::from_iter(expected.chars()),
+    );
 }
 
 #[test]
 fn handles_many_sorted_or_equal_numbers() {
-    for (order, step) in [("ascending", 1), ("equal", 0)] {
-        large(
-            &format!("20,000 {order} numbers, starting at 10000"),
-            move || {
-                let numbers = Vec::from_iter((0..20_000).map(|i| 10_000 + step * i));
-                let expected: String = numbers.iter().rev().map(u64::to_string).collect();
-                same_items(
-                    &Vec::from_iter(largest_number(&numbers).chars()),
-                    &Vec::from_iter(expected.chars()),
-                );
-            },
-        );
-    }
+    grows(N_LOG_N, 160, 20_000, "numbers", |trial| {
+        let ascending = Vec::from_iter((10_000..).take(trial.size));
+        check_timed(trial, "ascending five-digit numbers", ascending);
+        check_timed(trial, "equal numbers", vec![10_000; trial.size]);
+    });
 }

@@ -22,8 +22,8 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; random sequences of operations, checked against a
-//! simple model; operation counts for a cache of 15,000 entries; and a cache of 60,000 entries,
-//! with a two-second CPU time limit.
+//! simple model; operation counts for a cache of 15,000 entries; and the time per operation, which
+//! must stay about the same as the cache grows to 50,000 entries.
 
 use std::collections::HashMap;
 use std::fmt::Debug;

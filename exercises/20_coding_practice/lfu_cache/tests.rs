@@ -1,5 +1,6 @@
 use super::LfuCache;
 use Op::{Get, Put};
+use counted::growth::{CONSTANT_PER_CALL, grows};
 use counted::problem::{equal, expect, large, run};
 use counted::{Probe, at_most, counts};
 use seeded::cases;
@@ -177,16 +178,21 @@ fn operations_do_not_scan_the_cache() {
 
 #[test]
 fn get_does_not_scan_entries_with_the_same_count() {
-    large(
-        "capacity 60,000: 60,000 puts, then gets of the middle 20,000 keys",
-        || {
-            let mut cache = LfuCache::new(60_000);
-            for key in 0..60_000 {
+    grows(CONSTANT_PER_CALL, 400, 51_200, "entries", |trial| {
+        let size = trial.size;
+        let mut cache = LfuCache::new(size);
+        trial.time("put a new key until the cache is full", || {
+            for key in 0..size {
                 cache.put(key, key);
             }
-            for key in 20_000..40_000 {
-                equal(cache.get(&key), Some(&key));
-            }
-        },
-    );
+        });
+        trial.time(
+            "get the middle third of the keys, which all have the same count",
+            || {
+                for key in size / 3..size * 2 / 3 {
+                    equal(cache.get(&key), Some(&key));
+                }
+            },
+        );
+    });
 }

@@ -11,8 +11,9 @@
 //! result is the other list.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as 2,000 random pairs of lists
-//! checked against `sort`. Comparisons are counted with 1,000 nodes per list. Lists of 100,000
-//! nodes each must finish within two seconds. The stack is 256 MiB, so recursion is fine.
+//! checked against `sort`. Comparisons are counted with 1,000 nodes per list. The time to merge up
+//! to 128,000 nodes is compared with the time for short lists. The stack is 256 MiB, so recursion
+//! is fine.
 
 /// A singly linked list in which each node owns the next. `None` is the empty list.
 pub type List<T> = Option<Box<ListNode<T>>>;

@@ -1,5 +1,7 @@
 use super::{List, ListNode, merge_sorted};
-use counted::{Probe, at_most, big_stack, counts, ends, expect};
+use counted::growth::{LINEAR, grows};
+use counted::problem::same_items;
+use counted::{Probe, at_most, big_stack, counts, expect};
 
 #[test]
 fn the_values_of_both_come_out_in_order() {
@@ -80,15 +82,13 @@ fn makes_at_most_three_comparisons_per_node() {
 #[test]
 fn appends_without_traversing_the_result() {
     check(&[1, 3], &[2]);
-    ends(|doing| {
-        doing.note(|| "100,000 nodes in each list".into());
-        let evens = chain((0..100_000).map(|i| 2 * i));
-        let odds = chain((0..100_000).map(|i| 2 * i + 1));
-        let merged = big_stack(|| merge_sorted(evens, odds));
-        assert!(
-            values(merged).into_iter().eq(0..200_000),
-            "100,000 even and 100,000 odd numbers were not merged correctly"
-        );
+    grows(LINEAR, 1_000, 128_000, "nodes", |trial| {
+        let half = trial.size / 2;
+        let evens = chain((0..half).map(|i| 2 * i));
+        let odds = chain((0..half).map(|i| 2 * i + 1));
+
+        let merged = trial.time("even numbers and odd numbers", || merge_sorted(evens, odds));
+        same_items(&values(merged), &Vec::from_iter(0..2 * half));
     });
 }
 

@@ -12,8 +12,8 @@
 //! Example: `1 -> 2 -> 1` and `1 -> 2 -> 2 -> 1` are palindromes, but `1 -> 2` is not.
 //!
 //! How it's tested: all 1,023 lists of up to nine elements drawn from two values are checked
-//! against their reverse. A list of 200,000 nodes must finish within two seconds. The stack is 256
-//! MiB, so recursion is fine.
+//! against their reverse. On lists of up to 140,000 nodes, the time must grow about linearly. The
+//! stack is 256 MiB, so recursion is fine.
 
 /// A singly linked list in which each node owns the next. `None` is the empty list.
 pub type List<T> = Option<Box<ListNode<T>>>;

@@ -1,5 +1,6 @@
 use super::{List, ListNode, is_palindrome};
-use counted::{big_stack, ends, expect};
+use counted::expect;
+use counted::growth::{LINEAR, grows};
 
 #[test]
 fn accepts_even_length_palindrome() {
@@ -53,20 +54,26 @@ fn up_and_down(len: u32) -> List<u32> {
 #[test]
 fn does_not_traverse_to_each_counterpart() {
     check("abba");
-    ends(|doing| {
-        doing.note(|| "a palindrome of 200,000 nodes".into());
-        let mut list = up_and_down(200_000);
-        let answer = big_stack(|| is_palindrome(&mut list));
-        take_apart(list);
-        expect!(answer, true, "a palindrome of 200,000 nodes");
-    });
-    ends(|doing| {
-        let what = "140,000 zeros, except for a 1 at index 69,000";
-        doing.note(|| what.into());
-        let mut list = chain((0..140_000).map(|i| u32::from(i == 69_000)));
-        let answer = big_stack(|| is_palindrome(&mut list));
-        take_apart(list);
-        assert!(!answer, "{what}: expected false, got true");
+    grows(LINEAR, 1_000, 140_000, "nodes", |trial| {
+        let len = trial.size as u32;
+        let almost = chain((0..len).map(|i| u32::from(i == len / 2 - 2)));
+        let cases = [
+            ("a palindrome", up_and_down(len), true),
+            (
+                "zeros, except for a 1 just before the middle",
+                almost,
+                false,
+            ),
+        ];
+
+        for (input, mut list, expected) in cases {
+            let answer = trial.time(input, || is_palindrome(&mut list));
+            take_apart(list);
+            assert!(
+                answer == expected,
+                "{input}: expected {expected}, got {answer}"
+            );
+        }
     });
 }
 

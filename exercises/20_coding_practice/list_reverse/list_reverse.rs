@@ -7,6 +7,7 @@
 //! 2. Relink the existing nodes. Don't allocate, and don't clone or copy values.
 //! 3. Don't use recursion. The list may be long, and a million nested calls would overflow the call
 //!    stack.
+//! 4. Take O(n) time.
 //!
 //! Example: `1 -> 2 -> 3` becomes `3 -> 2 -> 1`.
 //!
@@ -15,7 +16,7 @@
 //!
 //! How it's tested: the tests cover lists of every length up to 20. The tests compare node
 //! addresses before and after, and count allocations. A list of 20,000 nodes runs on a 64 KiB
-//! stack, and a list of 200,000 nodes must finish within two seconds.
+//! stack, and one of up to 128,000 nodes is timed against short ones.
 
 /// A singly linked list in which each node owns the next. `None` is the empty list.
 pub type List<T> = Option<Box<ListNode<T>>>;

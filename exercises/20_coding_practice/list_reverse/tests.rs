@@ -1,4 +1,6 @@
 use super::{List, ListNode, reverse};
+use counted::growth::{LINEAR, grows};
+use counted::problem::same_items;
 use counted::{Counted, allocations, counts, expect, small_stack};
 
 #[global_allocator]
@@ -102,12 +104,13 @@ fn long_list_does_not_overflow_the_stack() {
         "a list of 20,000 nodes is not reversed"
     );
     expect!(heap.calls, 0, "a list of 20,000 nodes: your allocations");
-    counted::ends(|doing| {
-        doing.note(|| "a list of 200,000 nodes".into());
-        let got = self::values(reverse(chain(0..200_000)));
-        assert!(
-            got.into_iter().eq((0..200_000).rev()),
-            "a list of 200,000 nodes is not reversed"
-        );
+}
+
+#[test]
+fn takes_linear_time() {
+    grows(LINEAR, 1_000, 128_000, "nodes", |trial| {
+        let list = chain(0..trial.size);
+        let reversed = trial.time("ascending numbers", || reverse(list));
+        same_items(&values(reversed), &Vec::from_iter((0..trial.size).rev()));
     });
 }

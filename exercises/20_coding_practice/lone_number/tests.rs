@@ -1,5 +1,7 @@
 use super::lone;
-use counted::{allocations, ends, expect};
+use counted::growth::{LINEAR, grows};
+use counted::problem::equal;
+use counted::{allocations, expect};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
@@ -72,18 +74,17 @@ fn nothing_is_allocated() {
 }
 
 #[test]
-fn handles_half_a_million_numbers() {
-    ends(|doing| {
-        doing.note(|| "0 to 249,999, then 0 to 250,000".into());
-        let xs: Vec<u64> = (0..250_000).chain(0..=250_000).collect();
-        let (answer, heap) = allocations(|| lone(&xs));
-        expect!(heap.calls, 0, "500,001 numbers: your allocations");
-        expect!(answer, 250_000, "0 to 249,999, then 0 to 250,000");
-    });
-    ends(|doing| {
-        let what = "0 to 250,000, then 0 to 249,999";
-        doing.note(|| what.into());
-        let xs: Vec<u64> = (0..=250_000).chain(0..250_000).collect();
-        expect!(lone(&xs), 250_000, "{what}");
+fn takes_linear_time() {
+    grows(LINEAR, 1_000, 128_000, "numbers", |trial| {
+        let single = trial.size as u64 / 2;
+        let at_the_end = Vec::from_iter((0..single).chain(0..=single));
+        let in_the_middle = Vec::from_iter((0..=single).chain(0..single));
+
+        for (input, xs) in [
+            ("the single number is last", at_the_end),
+            ("the single number is in the middle", in_the_middle),
+        ] {
+            equal(trial.time(input, || lone(&xs)), single);
+        }
     });
 }

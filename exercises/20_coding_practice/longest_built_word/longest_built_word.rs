@@ -13,7 +13,7 @@
 //! 2. Return the longest buildable word. Break ties by choosing the first in `str` order
 //!    (lexicographic order).
 //! 3. If no word is buildable, return `None`.
-//! 4. Don't search the whole list for each prefix. Your solution must handle tens of thousands of
+//! 4. Don't search the whole list for each prefix. Take O(n log n) time or less for `n` short
 //!    words.
 //!
 //! Example: for `["go", "gold", "g", "gol", "god", "silver"]`, the result is "gold". "silver" is
@@ -24,8 +24,8 @@
 //!
 //! How it's tested: the tests cover examples for each rule, as well as 3,000 random lists of up to
 //! twelve words over a two-letter alphabet, checked against a brute-force test of every prefix. Two
-//! large inputs must each finish within two seconds (a good solution takes a fraction of a second):
-//! 30,000 buildable words of up to 20 letters, and 60,000 words of which only one is buildable.
+//! long lists are timed against short ones: one in which every word is buildable, and one in which
+//! only a single word is.
 
 /// Returns the longest word whose prefixes are all words. Ties go to the first in `str` order.
 pub fn longest_built<'a>(words: &[&'a str]) -> Option<&'a str> {

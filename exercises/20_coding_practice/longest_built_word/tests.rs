@@ -1,5 +1,7 @@
 use super::longest_built;
-use counted::{ends, expect};
+use counted::expect;
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::equal;
 
 #[track_caller]
 fn check(words: &[&str], expected: Option<&str>) {
@@ -95,36 +97,32 @@ fn random_lists_match_brute_force() {
 }
 
 #[test]
-fn handles_thirty_thousand_words() {
-    ends(|doing| {
-        doing.note(|| "30,000 words: all prefixes of 1,500 words of 20 letters".into());
-        let mut rng = seeded::Rng::new(1);
-        let longest = rng.vec(1_500, |rng| rng.word(20));
+fn handles_many_buildable_words() {
+    grows(N_LOG_N, 320, 30_000, "words", |trial| {
+        let mut rng = seeded::Rng::new(trial.seed);
+        let longest = rng.vec(trial.size / 20, |rng| rng.word(20));
         let mut words: Vec<&str> = longest
             .iter()
             .flat_map(|word| (1..=20).map(move |end| &word[..end]))
             .collect();
         rng.shuffle(&mut words);
-        expect!(
-            longest_built(&words),
-            longest.iter().min().map(String::as_str),
-            "all prefixes of 1,500 words of 20 letters"
-        );
+
+        let got = trial.time("all prefixes of some 20-letter words", || {
+            longest_built(&words)
+        });
+        equal(got, longest.iter().min().map(String::as_str));
     });
 }
 
 #[test]
 fn handles_many_unbuildable_words() {
-    ends(|doing| {
-        doing.note(|| "60,000 words of 20 letters without their prefixes, and \"a\"".into());
-        let mut rng = seeded::Rng::new(1);
-        let alone = rng.vec(60_000, |rng| rng.word(20));
+    grows(N_LOG_N, 320, 40_000, "words", |trial| {
+        let mut rng = seeded::Rng::new(trial.seed);
+        let alone = rng.vec(trial.size, |rng| rng.word(20));
         let mut words: Vec<&str> = alone.iter().map(String::as_str).collect();
         words.push("a");
-        expect!(
-            longest_built(&words),
-            Some("a"),
-            "60,000 words of 20 letters without their prefixes, and \"a\""
-        );
+
+        let input = "20-letter words without their prefixes, and \"a\"";
+        equal(trial.time(input, || longest_built(&words)), Some("a"));
     });
 }

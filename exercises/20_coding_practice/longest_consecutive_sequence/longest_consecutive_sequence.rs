@@ -12,7 +12,7 @@
 //! Example: `[31, 8, 6, 30, 7, 8, 5]` contains 5, 6, 7 and 8, so the result is 4.
 //!
 //! How it's tested: the tests cover examples; 1,000 random lists, checked by counting upward from
-//! every value; and lists of 40,000 numbers, with a two-second CPU time limit.
+//! every value; and lists of up to 40,000 numbers in several orders, timed against short ones.
 
 /// Returns the length of the longest sequence of consecutive integers that all appear in `nums`.
 pub fn longest_consecutive(nums: &[i64]) -> usize {

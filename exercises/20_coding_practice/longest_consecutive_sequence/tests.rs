@@ -1,5 +1,6 @@
 use super::longest_consecutive;
-use counted::problem::{equal, expect, large};
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::{equal, expect};
 use seeded::{Rng, cases};
 
 fn check(nums: &[i64]) {
@@ -59,22 +60,27 @@ fn random_lists_match_brute_force() {
 
 #[test]
 fn counts_each_sequence_once() {
-    large("the numbers 0 to 39,999, shuffled", || {
-        let mut nums: Vec<i64> = (0..40_000).collect();
-        Rng::new(1).shuffle(&mut nums);
-        equal(longest_consecutive(&nums), 40_000);
-    });
-    large("20,000 zeros, then the numbers 0 to 19,999", || {
-        let nums: Vec<i64> = (-20_000..20_000).map(|i| i.max(0)).collect();
-        equal(longest_consecutive(&nums), 20_000);
-    });
-    large("the numbers 0 to 39,999, ascending", || {
-        equal(longest_consecutive(&Vec::from_iter(0..40_000)), 40_000)
-    });
-    large("the numbers 0 to 39,999, descending", || {
-        equal(
-            longest_consecutive(&Vec::from_iter((0..40_000).rev())),
-            40_000,
-        )
+    grows(N_LOG_N, 320, 40_000, "numbers", |trial| {
+        let n = trial.size as i64;
+        let mut shuffled = Vec::from_iter(0..n);
+        Rng::new(trial.seed).shuffle(&mut shuffled);
+        let padded = Vec::from_iter((-n / 2..n / 2).map(|i| i.max(0)));
+        let cases = [
+            ("one sequence, shuffled", shuffled, n),
+            (
+                "many zeros, and then a sequence that starts at 0",
+                padded,
+                n / 2,
+            ),
+            ("one sequence, ascending", Vec::from_iter(0..n), n),
+            ("one sequence, descending", Vec::from_iter((0..n).rev()), n),
+        ];
+
+        for (input, nums, expected) in cases {
+            equal(
+                trial.time(input, || longest_consecutive(&nums)),
+                expected as usize,
+            );
+        }
     });
 }

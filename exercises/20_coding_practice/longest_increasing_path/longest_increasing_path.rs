@@ -18,8 +18,8 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; all 2 by 3 grids with three heights and random 4 by 4
-//! grids, checked against a brute-force solution; and two grids of 150 by 150 cells, under a
-//! two-second CPU time limit. That test has enough stack for recursion.
+//! grids, checked against a brute-force solution; and two grids of up to 150 by 150 cells, timed
+//! against small ones. That test has enough stack for recursion.
 
 /// Returns the number of cells on the longest strictly increasing path.
 pub fn longest_increasing_path(heights: &[Vec<u32>]) -> usize {

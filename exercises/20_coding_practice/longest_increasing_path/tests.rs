@@ -1,6 +1,6 @@
 use super::longest_increasing_path;
-use counted::big_stack;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 fn brute_force(heights: &[Vec<u32>], from: Option<(usize, usize)>) -> usize {
@@ -70,18 +70,24 @@ fn random_grids_match_brute_force() {
 
 #[test]
 fn handles_large_grids() {
-    large("a slope and a winding path, each 150 by 150 cells", || {
-        big_stack(|| {
-            let grid = |height: fn(u32, u32) -> u32| -> Vec<Vec<u32>> {
-                (0..150)
-                    .map(|r| (0..150).map(|c| height(r, c)).collect())
-                    .collect()
-            };
-            equal(longest_increasing_path(&grid(|r, c| r + c)), 299);
+    grows(LINEAR, 256, 22_500, "cells", |trial| {
+        let side = trial.size.isqrt();
+        let grid = |height: &dyn Fn(usize, usize) -> usize| -> Vec<Vec<u32>> {
+            (0..side)
+                .map(|r| (0..side).map(|c| height(r, c) as u32).collect())
+                .collect()
+        };
+        let slope = grid(&|r, c| r + c);
+        let winding = grid(&|r, c| side * r + [c, side - 1 - c][r % 2]);
+
+        for (input, heights, expected) in [
+            ("an even slope", slope, 2 * side - 1),
+            ("a path that winds through every cell", winding, side * side),
+        ] {
             equal(
-                longest_increasing_path(&grid(|r, c| 150 * r + [c, 149 - c][r as usize % 2])),
-                22_500,
+                trial.time(input, || longest_increasing_path(&heights)),
+                expected,
             );
-        })
+        }
     });
 }

@@ -13,8 +13,8 @@
 //! Example: "A man, a plan, a canal: Panama" is a palindrome. "0P" is not, because zero is not `p`.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as 3,000 random strings checked
-//! by comparing a cleaned-up copy with its reverse. A string of a million characters must finish
-//! within two seconds.
+//! by comparing a cleaned-up copy with its reverse. The time for up to a million characters is
+//! compared with the time for a few thousand.
 
 /// Returns whether the ASCII letters and digits of a string read the same forward and backward.
 pub fn is_loose_palindrome(s: &str) -> bool {

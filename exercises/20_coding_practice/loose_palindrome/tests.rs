@@ -1,5 +1,7 @@
 use super::is_loose_palindrome;
 use counted::expect;
+use counted::growth::{LINEAR, grows};
+use counted::problem::equal;
 
 #[track_caller]
 fn check(s: &str, expected: bool) {
@@ -105,20 +107,17 @@ fn random_strings_match_reference() {
 }
 
 #[test]
-fn handles_a_million_characters() {
-    counted::ends(|doing| {
-        doing.note(|| "a million characters".into());
-        let half = "Some, words é".repeat(38_461);
+fn takes_linear_time() {
+    grows(LINEAR, 4_000, 1_000_000, "characters", |trial| {
+        let half = "Some, words é".repeat(trial.size / 26);
         let s: String = half.chars().chain(half.chars().rev()).collect();
-        let input = "half a million characters followed by their reverse";
-        expect!(is_loose_palindrome(&s), true, "{input}");
-    });
-    counted::ends(|doing| {
-        for (side, times) in [("a", 0), ("a", 100_000), (".", 100_000)] {
-            let what = format!("\"Xy\" with {times} repetitions of {side:?} on each side");
-            doing.note(|| what.clone());
-            let s = format!("{0}Xy{0}", side.repeat(times));
-            expect!(is_loose_palindrome(&s), false, "{what}");
+        let input = "a phrase followed by its reverse";
+        equal(trial.time(input, || is_loose_palindrome(&s)), true);
+
+        for side in ["a", "."] {
+            let s = format!("{0}Xy{0}", side.repeat(trial.size / 10));
+            let input = format!("\"Xy\" with many repetitions of {side:?} on each side");
+            equal(trial.time(&input, || is_loose_palindrome(&s)), false);
         }
     });
 }

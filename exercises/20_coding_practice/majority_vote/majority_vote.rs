@@ -18,7 +18,7 @@
 //! element, is it still the majority element afterward?
 //!
 //! How it's tested: all 29,524 slices of up to nine elements drawn from three values are checked by
-//! counting each element. Slices of 60,000 elements must take less than two seconds of CPU time.
+//! counting each element. On slices of up to 60,000 elements, the time must grow about linearly.
 
 /// Returns the element that makes up more than half of the slice.
 pub fn majority(items: &[i64]) -> Option<i64> {

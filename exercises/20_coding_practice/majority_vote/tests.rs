@@ -1,6 +1,6 @@
 use super::majority;
 use counted::expect;
-use counted::problem::large;
+use counted::growth::{LINEAR, grows};
 use std::borrow::Borrow;
 
 /// Calls your function, whether it returns the element or a reference to it.
@@ -72,12 +72,25 @@ fn all_short_slices_match_counting() {
 
 #[test]
 fn one_vote_decides_a_large_election() {
-    for (others, expected) in [(29_999, Some(-1)), (30_000, None)] {
-        let input = format!("{others} different elements, then -1 repeated 30000 times");
-        large(&input.clone(), move || {
-            let mut votes: Vec<i64> = (0..others).collect();
-            votes.extend(vec![-1; 30_000]);
-            expect!(winner(&votes), expected, "{input}");
-        });
-    }
+    grows(LINEAR, 480, 60_000, "elements", |trial| {
+        let half = trial.size / 2;
+        let cases = [
+            (
+                "distinct elements, and then -1 for just over half",
+                half - 1,
+                Some(-1),
+            ),
+            (
+                "distinct elements, and then -1 for exactly half",
+                half,
+                None,
+            ),
+        ];
+
+        for (input, others, expected) in cases {
+            let mut votes: Vec<i64> = (0..others as i64).collect();
+            votes.extend(vec![-1; half]);
+            expect!(trial.time(input, || winner(&votes)), expected, "{input}");
+        }
+    });
 }

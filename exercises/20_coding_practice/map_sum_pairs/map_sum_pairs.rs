@@ -14,7 +14,7 @@
 //! `insert("log", 1)`, it is 3.
 //!
 //! How it's tested: the tests cover examples; random sequences of calls, checked against a list;
-//! and 30,000 queries over 20,000 keys, under a two-second CPU time limit.
+//! and the time per call, which must stay about the same as the map grows to 20,000 keys.
 
 /// A map from strings to numbers that can sum the values under a prefix.
 #[derive(Debug, Default)]

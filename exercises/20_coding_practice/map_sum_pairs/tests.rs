@@ -1,5 +1,6 @@
 use super::MapSum;
-use counted::problem::{equal, expect, large, run};
+use counted::growth::{CONSTANT_PER_CALL, grows};
+use counted::problem::{equal, expect, run};
 use seeded::cases;
 use std::collections::BTreeMap;
 
@@ -94,27 +95,42 @@ fn random_calls_match_a_list() {
 
 #[test]
 fn does_not_visit_the_matching_keys() {
-    large("20,000 keys with the prefix k, and 30,000 queries", || {
+    grows(CONSTANT_PER_CALL, 100, 12_800, "keys", |trial| {
+        let keys = Vec::from_iter((0..trial.size).map(|i| format!("k{i:05}/")));
         let mut map = MapSum::new();
-        for i in 0..30_000 {
-            map.insert(&format!("k{}/", i % 20_000), 1);
-            equal(map.sum("k"), (i + 1).min(20_000));
-        }
+        trial.time(
+            "each insert is followed by a sum of all the keys so far",
+            || {
+                for (total, key) in (1..).zip(&keys) {
+                    map.insert(key, 1);
+                    equal(map.sum("k"), total);
+                }
+                for key in keys.iter().step_by(2) {
+                    map.insert(key, 1);
+                    equal(map.sum("k"), keys.len() as i64);
+                }
+            },
+        );
     });
 }
 
 #[test]
 fn empty_prefix_does_not_visit_every_key() {
-    large(
-        "20,000 keys, and 30,000 queries for the empty prefix",
-        || {
-            let mut map = MapSum::new();
-            for i in 0..20_000 {
-                map.insert(&i.to_string(), 1);
+    grows(CONSTANT_PER_CALL, 256, 20_000, "keys", |trial| {
+        let keys = Vec::from_iter((0..trial.size).map(|i| format!("{i:05}")));
+        let mut map = MapSum::new();
+        trial.time("insert every key", || {
+            for key in &keys {
+                map.insert(key, 1);
             }
-            for _ in 0..30_000 {
-                equal(map.sum(""), 20_000);
-            }
-        },
-    );
+        });
+        trial.time(
+            "as many sums for the empty prefix as there are keys",
+            || {
+                for _ in &keys {
+                    equal(map.sum(""), keys.len() as i64);
+                }
+            },
+        );
+    });
 }

@@ -18,7 +18,7 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; random lists, checked against all subarrays; and
-//! about 200,000 values, under a two-second CPU time limit.
+//! about 128,000 values, timed against a short list.
 
 /// Returns the largest product of a nonempty contiguous subarray.
 pub fn max_product(gains: &[i64]) -> Option<i64> {

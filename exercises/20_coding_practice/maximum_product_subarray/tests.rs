@@ -1,5 +1,6 @@
 use super::max_product;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 fn check(gains: &[i64]) {
@@ -57,8 +58,9 @@ fn random_lists_match_brute_force() {
 
 #[test]
 fn takes_linear_time() {
-    large("2, then 200,000 times -1, then 3, 0, -2, 2", || {
-        let gains = [vec![2], vec![-1; 200_000], vec![3, 0, -2, 2]].concat();
-        equal(max_product(&gains), Some(6));
+    grows(LINEAR, 1_000, 128_000, "gains", |trial| {
+        let gains = [vec![2], [-1, -1].repeat(trial.size / 2), vec![3, 0, -2, 2]].concat();
+        let input = "2, then -1 an even number of times, then 3, 0, -2, 2";
+        equal(trial.time(input, || max_product(&gains)), Some(6));
     });
 }

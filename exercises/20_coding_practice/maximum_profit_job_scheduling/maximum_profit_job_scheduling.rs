@@ -20,7 +20,7 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; random lists of up to 10 jobs, checked against all
-//! subsets; and 60,000 jobs, under a two-second CPU time limit.
+//! subsets; and up to 60,000 overlapping jobs, whose time is compared with that of a few hundred.
 
 /// A job that occupies the machine from `start` up to, but not including, `end`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

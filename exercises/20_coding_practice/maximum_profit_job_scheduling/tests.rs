@@ -1,6 +1,6 @@
 use super::{Job, max_profit};
-use counted::big_stack;
-use counted::problem::{equal, expect, large};
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 fn check(triples: &[(u64, u64, u64)]) {
@@ -84,15 +84,18 @@ fn random_jobs_match_brute_force() {
 
 #[test]
 fn does_not_scan_for_compatible_jobs() {
-    large("60,000 jobs, each of which overlaps many others", || {
-        let mut jobs: Vec<Job> = (0..60_000)
+    grows(N_LOG_N, 480, 60_000, "jobs", |trial| {
+        let half = trial.size as u64 / 2;
+        let mut jobs: Vec<Job> = (0..2 * half)
             .map(|i| Job {
                 start: i,
-                end: i + 30_000,
+                end: i + half,
                 profit: i + 1,
             })
             .collect();
         jobs.reverse();
-        equal(big_stack(|| max_profit(&jobs)), 90_000);
+
+        let input = "each job overlaps at least half of the others";
+        equal(trial.time(input, || max_profit(&jobs)), 3 * half);
     });
 }

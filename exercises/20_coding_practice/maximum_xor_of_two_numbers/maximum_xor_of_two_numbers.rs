@@ -17,7 +17,7 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; random lists of small and large numbers, checked
-//! against all pairs; and 25,000 IDs, under a two-second CPU time limit.
+//! against all pairs; and up to 25,000 IDs, on which the time must grow about linearly.
 
 /// Returns the largest XOR of two IDs at different indexes.
 pub fn max_xor(ids: &[u64]) -> Option<u64> {

@@ -1,5 +1,6 @@
 use super::max_xor;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::{Rng, cases};
 
 fn check(ids: &[u64]) {
@@ -54,25 +55,15 @@ fn random_large_ids_match_all_pairs() {
 
 #[test]
 fn does_not_try_all_pairs() {
-    large("25,000 even IDs below 2^24", || {
-        let mut ids: Vec<u64> = Rng::new(1).vec(25_000, |rng| 2 * rng.range(0..1_u64 << 23));
-        ids[20_000] = ids[12_000] ^ 0xff_fffe;
-        equal(max_xor(&ids), Some(0xff_fffe));
-    });
-}
+    grows(LINEAR, 256, 25_000, "IDs", |trial| {
+        // Every ID has an even number of ones, so the XOR of two IDs can't have 21.
+        let mut ids: Vec<u64> = Rng::new(trial.seed).vec(trial.size, |rng| {
+            let high = rng.range(0..1_u64 << 20);
+            2 * high + u64::from(high.count_ones() % 2)
+        });
+        ids[trial.size * 4 / 5] = ids[trial.size / 2] ^ 0x1f_fffe;
 
-#[test]
-fn does_not_rely_on_an_early_exit() {
-    large(
-        "25,000 IDs below 2^21, no two of which differ in every bit",
-        || {
-            // Every ID has an even number of ones, so the XOR of two IDs can't have 21.
-            let mut ids: Vec<u64> = Rng::new(2).vec(25_000, |rng| {
-                let high = rng.range(0..1_u64 << 20);
-                2 * high + u64::from(high.count_ones() % 2)
-            });
-            ids[20_000] = ids[12_000] ^ 0x1f_fffe;
-            equal(max_xor(&ids), Some(0x1f_fffe));
-        },
-    );
+        let input = "IDs below 2^21, no two of which differ in every bit";
+        equal(trial.time(input, || max_xor(&ids)), Some(0x1f_fffe));
+    });
 }

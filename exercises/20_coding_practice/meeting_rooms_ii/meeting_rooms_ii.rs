@@ -13,7 +13,8 @@
 //! share one.
 //!
 //! How it's tested: the tests cover examples; random schedules of up to eight meetings, checked by
-//! counting at every start time; and 60,000 overlapping meetings, with a two-second CPU time limit.
+//! counting at every start time; and up to 60,000 overlapping meetings, timed against a few
+//! hundred.
 
 /// Returns the fewest rooms that can hold all the meetings.
 pub fn rooms_needed(meetings: &[(u32, u32)]) -> usize {

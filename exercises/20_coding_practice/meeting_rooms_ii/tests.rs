@@ -1,5 +1,6 @@
 use super::rooms_needed;
-use counted::problem::{equal, expect, large};
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::{equal, expect};
 use seeded::{Rng, cases};
 
 fn check(meetings: &[(u32, u32)]) {
@@ -60,14 +61,13 @@ fn random_schedules_match_brute_force() {
 
 #[test]
 fn handles_many_long_meetings() {
-    large(
-        "60,000 meetings that all overlap, up to time u32::MAX",
-        || {
-            let mut meetings: Vec<(u32, u32)> = (0..60_000)
-                .map(|i| (1_000 * i, u32::MAX - 1_000 * i))
-                .collect();
-            Rng::new(1).shuffle(&mut meetings);
-            equal(rooms_needed(&meetings), 60_000);
-        },
-    );
+    grows(N_LOG_N, 480, 60_000, "meetings", |trial| {
+        let mut meetings: Vec<(u32, u32)> = (0..trial.size as u32)
+            .map(|i| (1_000 * i, u32::MAX - 1_000 * i))
+            .collect();
+        Rng::new(trial.seed).shuffle(&mut meetings);
+
+        let input = "meetings that all overlap, up to time u32::MAX";
+        equal(trial.time(input, || rooms_needed(&meetings)), trial.size);
+    });
 }

@@ -17,7 +17,7 @@
 //! Ann `[1, 2]` and Ann `[5]`.
 //!
 //! How it's tested: the tests cover examples; 600 random cases, checked by merging pairs until none
-//! are left; and up to 20,000 accounts, with a two-second CPU time limit.
+//! are left; and operation counts for up to 20,000 accounts.
 
 use std::hash::Hash;
 

@@ -132,14 +132,17 @@ fn joins_very_many_groups() {
     ] {
         large(
             &format!("10,000 accounts that are joined later, {how}"),
-            u64::MAX,
+            200 * 30_000,
             move || {
                 let lists = (0..10_000)
                     .map(|i| vec![i])
                     .chain(links)
                     .chain([vec![9_999, 0]]);
-                let accounts: Vec<_> = lists.map(|list| (String::new(), list)).collect();
-                let merged = merge_accounts::<u32>(&accounts);
+                let accounts: Vec<_> = lists
+                    .map(|list| list.into_iter().map(counted::Counted::new).collect())
+                    .map(|list| (String::new(), list))
+                    .collect();
+                let merged = merge_accounts::<counted::Counted<u32>>(&accounts);
                 equal(merged.len(), 1);
                 equal(merged[0].1.len(), 10_000);
             },

@@ -16,9 +16,8 @@
 //! 110 and rejected at 119.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as 200 random sequences of 300
-//! calls checked against a full list of allowed messages. 60,000 distinct messages in one window
-//! must take at most two seconds of CPU time (a map takes a fraction of a second, while scanning a
-//! list takes minutes).
+//! calls checked against a full list of allowed messages. The time per call must stay about the
+//! same as the number of distinct messages grows to 40,000.
 
 use std::collections::HashMap;
 

@@ -1,5 +1,6 @@
 use super::Throttle;
 use counted::expect;
+use counted::growth::{CONSTANT_PER_CALL, grows};
 
 /// Replays a sequence of calls and checks the result of each.
 #[track_caller]
@@ -145,34 +146,35 @@ fn random_sequences_match_reference() {
 
 #[test]
 fn allow_does_not_scan_all_messages() {
-    counted::ends(|doing| {
-        doing.note(|| "60,000 distinct messages in one window".into());
+    grows(CONSTANT_PER_CALL, 320, 40_000, "messages", |trial| {
+        let messages = Vec::from_iter((0..trial.size).map(|i| i.to_string()));
+
         let mut throttle = Throttle::new(1_000);
-        for i in 0..60_000 {
+        trial.time("distinct messages in one window", || {
+            for text in &messages {
+                expect!(
+                    throttle.allow(7, text),
+                    true,
+                    "the message {text:?} for the first time"
+                );
+            }
             expect!(
-                throttle.allow(7, &i.to_string()),
-                true,
-                "the message \"{i}\" for the first time"
+                throttle.allow(1_006, "5"),
+                false,
+                "the message \"5\" for the second time, 999 seconds later"
             );
-        }
-        expect!(
-            throttle.allow(1_006, "5"),
-            false,
-            "the message \"5\" for the second time, 999 seconds later"
-        );
-    });
-    counted::ends(|doing| {
-        doing.note(|| {
-            "40,000 distinct messages, each sent twice in the same second, window 20,000".into()
         });
-        let mut throttle = Throttle::new(20_000);
-        for now in 0..40_000 {
-            let text = now.to_string();
-            expect!(
-                [throttle.allow(now, &text), throttle.allow(now, &text)],
-                [true, false],
-                "window 20,000, with a new message every second: allow({now}, {text:?}) twice"
-            );
-        }
+
+        let window = trial.size as u64 / 2;
+        let mut throttle = Throttle::new(window);
+        trial.time("a new message every second, sent twice, with a long window", || {
+for (now, text) in (0..).zip(&messages) {
+expect!(
+[throttle.allow(now, text), throttle.allow(now, text)],
+[true, false],
+"window {window}, with a new message every second: allow({now}, {text:?}) twice"
+);
+}
+});
     });
 }

@@ -18,8 +18,8 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; all trees with up to six nodes and random larger
-//! ones, checked against a search from every node; and a path of 50,000 nodes and a star with
-//! 100,000 leaves, under a two-second CPU time limit. Those tests have enough stack for recursion.
+//! ones, checked against a search from every node; and a long path and a large star, timed against
+//! small trees of the same shape. Those tests have enough stack for recursion.
 
 /// Returns the nodes whose greatest distance to any node is smallest, in any order.
 pub fn min_height_roots(n: usize, edges: &[(usize, usize)]) -> Vec<usize> {

@@ -1,6 +1,6 @@
 use super::min_height_roots;
-use counted::big_stack;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 use seeded::{Rng, cases};
 
 fn height(edges: &[(usize, usize)], node: usize, parent: usize) -> usize {
@@ -96,21 +96,26 @@ fn random_trees_match_brute_force() {
 
 #[test]
 fn takes_linear_time() {
-    large("a path of 50,000 nodes", || {
-        let mut path = Vec::from_iter(0..50_000);
-        Rng::new(1).shuffle(&mut path);
+    grows(LINEAR, 400, 50_000, "nodes", |trial| {
+        let n = trial.size;
+        let mut path = Vec::from_iter(0..n);
+        Rng::new(trial.seed).shuffle(&mut path);
         let edges: Vec<(usize, usize)> = path.windows(2).map(|w| (w[0], w[1])).collect();
-        let middle = &mut path[24_999..=25_000];
+
+        let middle = &mut path[(n - 1) / 2..=n / 2];
         middle.sort();
-        same_items(&big_stack(|| sorted_roots(50_000, &edges)), middle);
+        same_items(&trial.time("a path", || sorted_roots(n, &edges)), middle);
     });
 }
 
 #[test]
 fn takes_linear_time_on_a_star() {
-    large("a star in which node 0 has 100,000 neighbors", || {
-        let mut edges: Vec<(usize, usize)> = (1..=100_000).map(|leaf| (0, leaf)).collect();
-        Rng::new(1).shuffle(&mut edges);
-        same_items(&big_stack(|| min_height_roots(100_001, &edges)), &[0]);
+    grows(LINEAR, 800, 100_000, "nodes", |trial| {
+        let n = trial.size;
+        let mut edges: Vec<(usize, usize)> = (1..n).map(|leaf| (0, leaf)).collect();
+        Rng::new(trial.seed).shuffle(&mut edges);
+
+        let input = "a star with node 0 at its center";
+        same_items(&trial.time(input, || min_height_roots(n, &edges)), &[0]);
     });
 }

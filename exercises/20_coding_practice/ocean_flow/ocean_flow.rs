@@ -14,8 +14,8 @@
 //!
 //! Before you start: there are many cells but only two oceans. Where should a search start?
 //!
-//! How it's tested: the tests cover examples, 600 random maps, and maps of up to 14,400 cells with
-//! a two-second CPU time limit each. The stack is 256 MiB for those, so recursion is fine.
+//! How it's tested: the tests cover examples, 600 random maps, and maps of up to 14,400 cells,
+//! which are timed against small ones. The stack is 256 MiB for those, so recursion is fine.
 
 /// Returns the cells from which water reaches both oceans.
 pub fn reaches_both(heights: &[Vec<u32>]) -> Vec<(usize, usize)> {

@@ -1,6 +1,6 @@
 use super::reaches_both;
-use counted::big_stack;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::{Rng, cases};
 
 #[test]
@@ -47,41 +47,41 @@ fn random_maps_match_brute_force() {
 
 #[test]
 fn does_not_search_from_every_cell() {
-    large("120 by 120 equal cells", || {
+    grows(LINEAR, 256, 14_400, "cells", |trial| {
+        let side = trial.size.isqrt();
+        let mut map = vec![vec![1_u32; side]; side];
         equal(
-            big_stack(|| reaches_both(&vec![vec![1_u32; 120]; 120])).len(),
-            14_400,
-        )
-    });
-    large("120 by 120 cells, a flat basin with a rim", || {
-        let mut map = vec![vec![1_u32; 120]; 120];
-        for row in &mut map[1..119] {
-            row[1..119].fill(0);
-        }
-        equal(big_stack(|| reaches_both(&map)).len(), 476);
-    });
-    for (rows, columns) in [(303, 15), (15, 303)] {
-        large(
-            &format!("{rows} by {columns} cells, a level canal that winds from ocean to ocean"),
-            move || {
-                let height = |r: usize, c: usize| {
-                    let (along, across) = if rows > columns { (r, c) } else { (c, r) };
-                    u32::from(!matches!(
-                        (along % 4, across),
-                        (1 | 3, 1..=13) | (0, 1) | (2, 13)
-                    ))
-                };
-                let map: Vec<Vec<u32>> = (0..rows)
-                    .map(|r| (0..columns).map(|c| height(r, c)).collect())
-                    .collect();
-                let got = big_stack(|| sorted_cells(&map));
-                equal(got.len(), rows * columns);
-                for (i, cell) in got.into_iter().enumerate() {
-                    equal(cell, (i / columns, i % columns));
-                }
-            },
+            trial.time("level ground", || reaches_both(&map)).len(),
+            side * side,
         );
-    }
+
+        for row in &mut map[1..side - 1] {
+            row[1..side - 1].fill(0);
+        }
+        let rim = trial.time("a flat basin with a rim", || reaches_both(&map));
+        equal(rim.len(), 4 * (side - 1));
+
+        let length = trial.size / 192 * 4 + 3;
+        for (rows, columns) in [(length, 15), (15, length)] {
+            let height = |r: usize, c: usize| {
+                let (along, across) = if columns == 15 { (r, c) } else { (c, r) };
+                u32::from(!matches!(
+                    (along % 4, across),
+                    (1 | 3, 1..=13) | (0, 1) | (2, 13)
+                ))
+            };
+            let map: Vec<Vec<u32>> = (0..rows)
+                .map(|r| (0..columns).map(|c| height(r, c)).collect())
+                .collect();
+
+            let input = "a level canal that winds from ocean to ocean";
+            let got = trial.time(input, || sorted_cells(&map));
+            equal(got.len(), rows * columns);
+            for (i, cell) in got.into_iter().enumerate() {
+                equal(cell, (i / columns, i % columns));
+            }
+        }
+    });
 }
 
 /// Returns your result in ascending order.

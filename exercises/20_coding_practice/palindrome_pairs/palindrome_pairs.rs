@@ -7,7 +7,8 @@
 //!    palindrome. The two indexes must be different. The list may be empty.
 //! 2. List each pair once, in any order. `(i, j)` and `(j, i)` are different pairs.
 //! 3. The words are distinct ASCII strings, and one of them may be empty. Case matters.
-//! 4. There are many short words, so don't try all pairs.
+//! 4. There are many short words, so don't try all pairs. Aim for time that is linear in the number
+//!    of words.
 //!
 //! Example, for `["top", "pot", "race", "car", "spot"]`:
 //!
@@ -16,8 +17,8 @@
 //! (0, 4)  topspot       (2, 3)  racecar
 //! ```
 //!
-//! How it's tested: the tests cover examples; random lists, checked against all pairs; and 15,000
-//! words of 10 characters, under a two-second CPU time limit.
+//! How it's tested: the tests cover examples; random lists, checked against all pairs; and up to
+//! 15,000 words of 10 characters, timed against a few hundred.
 
 /// Returns the pairs of indexes whose words form a palindrome when joined.
 pub fn palindrome_pairs(words: &[&str]) -> Vec<(usize, usize)> {

@@ -1,5 +1,6 @@
 use super::palindrome_pairs;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 use seeded::cases;
 
 /// Returns all strings of up to `max_len` of these characters, shortest first.
@@ -106,29 +107,15 @@ fn random_lists_match_all_pairs() {
 
 #[test]
 fn does_not_try_all_pairs() {
-    large("15,000 words of 10 characters", || {
-        let mut words: Vec<String> = (0..14_999).map(|i| format!("x{i:08}y")).collect();
-        words.push(words[1_234].chars().rev().collect());
+    grows(LINEAR, 256, 15_000, "words", |trial| {
+        let last = trial.size - 1;
+        let partner = trial.size / 12;
+        let mut words: Vec<String> = (0..last).map(|i| format!("ax{i:06}ya")).collect();
+        words.push(words[partner].chars().rev().collect());
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        same_items(
-            &sorted(palindrome_pairs(&words)),
-            &[(1_234, 14_999), (14_999, 1_234)],
-        );
-    });
-}
 
-#[test]
-fn handles_many_words_with_the_same_ends() {
-    large(
-        "15,000 words of 10 characters that start and end with a",
-        || {
-            let mut words: Vec<String> = (0..14_999).map(|i| format!("ax{i:06}ya")).collect();
-            words.push(words[1_234].chars().rev().collect());
-            let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            same_items(
-                &sorted(palindrome_pairs(&words)),
-                &[(1_234, 14_999), (14_999, 1_234)],
-            );
-        },
-    );
+        let input = "words of 10 characters that start and end with a";
+        let pairs = trial.time(input, || palindrome_pairs(&words));
+        same_items(&sorted(pairs), &[(partner, last), (last, partner)]);
+    });
 }

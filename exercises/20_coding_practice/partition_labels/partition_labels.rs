@@ -16,8 +16,8 @@
 //! result is `[0..5, 5..6, 6..8]`.
 //!
 //! How it's tested: the tests cover examples; all lists of up to seven elements with three possible
-//! labels, checked by testing every split point; operation counts for 20,000 elements; and 60,000
-//! elements, with a two-second CPU time limit.
+//! labels, checked by testing every split point; operation counts for 20,000 elements; and the time
+//! for up to 60,000 elements, compared with the time for a short list.
 
 use std::fmt::Debug;
 use std::hash::Hash;

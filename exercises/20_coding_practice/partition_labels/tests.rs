@@ -1,4 +1,5 @@
 use super::partition_labels;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{expect, large, same_items};
 use counted::{Probe, at_most, counts};
 
@@ -98,17 +99,16 @@ fn uses_linear_time() {
 
 #[test]
 fn does_not_walk_the_range_of_each_label() {
-    large("60,000 labels in nested pairs", || {
-        let labels = Vec::from_iter((0..30_000).chain((0..30_000).rev()));
-        same_items(
-            &partition_labels(&labels),
-            std::slice::from_ref(&(0..60_000)),
-        );
-    });
-    large("60,000 equal labels", || {
-        same_items(
-            &partition_labels(&vec![7; 60_000]),
-            std::slice::from_ref(&(0..60_000)),
-        );
+    grows(LINEAR, 480, 60_000, "labels", |trial| {
+        let half = trial.size / 2;
+        let nested = Vec::from_iter((0..half).chain((0..half).rev()));
+
+        for (input, labels) in [
+            ("nested pairs", nested),
+            ("equal labels", vec![7; 2 * half]),
+        ] {
+            let parts = trial.time(input, || partition_labels(&labels));
+            same_items(&parts, std::slice::from_ref(&(0..2 * half)));
+        }
     });
 }

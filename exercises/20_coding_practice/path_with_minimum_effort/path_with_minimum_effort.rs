@@ -20,9 +20,8 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; random grids of up to 4 by 4, checked against a
-//! brute-force solution; and a winding valley in a grid of 150 by 149 cells and random terrain of
-//! 120 by 120 cells, under a two-second CPU time limit. Those tests have enough stack for
-//! recursion.
+//! brute-force solution; and a winding valley and random terrain of up to 150 by 150 cells, timed
+//! against small grids. Those tests have enough stack for recursion.
 
 /// Returns the smallest possible value of the steepest step between opposite corners.
 pub fn minimum_effort(heights: &[Vec<u32>]) -> u32 {

@@ -1,6 +1,6 @@
 use super::minimum_effort;
-use counted::big_stack;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::{Rng, cases};
 
 fn check(heights: &[Vec<u32>], expected: u32) {
@@ -91,21 +91,28 @@ fn random_grids_match_brute_force() {
 
 #[test]
 fn handles_a_large_grid() {
-    large("a winding valley in a grid of 150 by 149 cells", || {
-        equal(big_stack(|| minimum_effort(&valley(150, 149))), 1)
+    grows(LINEAR, 256, 22_500, "cells", |trial| {
+        let side = trial.size.isqrt();
+        let heights = valley(side, side / 2 * 2 - 1);
+        equal(
+            trial.time("a winding valley", || minimum_effort(&heights)),
+            1,
+        );
     });
 }
 
 #[test]
 fn handles_many_different_heights() {
-    large(
-        "120 by 120 random heights, with a peak in the last cell",
-        || {
-            let mut heights = Rng::new(1).vec(120, |rng| rng.vec(120, |rng| rng.range(0..300_000)));
-            heights[119][119] = 1_000_000;
-            // The last step is steeper than any other, so it determines the effort.
-            let expected = 1_000_000 - heights[118][119].max(heights[119][118]);
-            equal(big_stack(|| minimum_effort(&heights)), expected);
-        },
-    );
+    grows(LINEAR, 256, 14_400, "cells", |trial| {
+        let side = trial.size.isqrt();
+        let last = side - 1;
+        let mut heights =
+            Rng::new(trial.seed).vec(side, |rng| rng.vec(side, |rng| rng.range(0..300_000)));
+        heights[last][last] = 1_000_000;
+        // The last step is steeper than any other, so it determines the effort.
+        let expected = 1_000_000 - heights[last - 1][last].max(heights[last][last - 1]);
+
+        let input = "random heights, with a peak in the last cell";
+        equal(trial.time(input, || minimum_effort(&heights)), expected);
+    });
 }

@@ -16,8 +16,8 @@
 //! scanning the whole list every time?
 //!
 //! How it's tested: the tests cover examples; all lists of up to five bars with four possible
-//! heights, and longer random lists, checked directly against rule 1; and about 100,000 bars in
-//! several shapes, with a two-second CPU time limit.
+//! heights, and longer random lists, checked directly against rule 1; and up to 100,000 bars in
+//! several shapes, each timed against a small version of itself.
 
 /// Returns the amount of water trapped between the bars.
 pub fn trapped(heights: &[u64]) -> u64 {

@@ -1,5 +1,6 @@
 use super::trapped;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 #[test]
@@ -42,22 +43,25 @@ fn short_lists_match_brute_force() {
 
 #[test]
 fn runs_in_linear_time() {
-    let valley: Vec<u64> = (-50_000..=50_000).map(i64::unsigned_abs).collect();
-    for (shape, heights, water) in [
-        ("in a V", valley, 2_500_000_000),
-        ("rising", (0..100_000).collect(), 0),
-        ("falling", (0..100_000).rev().collect(), 0),
-        ("all equal", vec![7; 100_000], 0),
-        (
-            "alternating between 7 and 0",
-            [7, 0].repeat(50_000),
-            7 * 49_999,
-        ),
-    ] {
-        large(&format!("about 100,000 bars, {shape}"), move || {
-            equal(trapped(&heights), water)
-        });
-    }
+    grows(LINEAR, 800, 100_000, "bars", |trial| {
+        let half = trial.size / 2;
+        let depth = half as u64;
+        let valley: Vec<u64> = (0..=2 * depth).map(|i| i.abs_diff(depth)).collect();
+
+        for (shape, heights, water) in [
+            ("in a V", valley, depth * depth),
+            ("rising", (0..2 * depth).collect(), 0),
+            ("falling", (0..2 * depth).rev().collect(), 0),
+            ("all equal", vec![7; 2 * half], 0),
+            (
+                "alternating between 7 and 0",
+                [7, 0].repeat(half),
+                7 * (depth - 1),
+            ),
+        ] {
+            equal(trial.time(shape, || trapped(&heights)), water);
+        }
+    });
 }
 
 /// Returns all lists of up to `most` of these values, shortest first.

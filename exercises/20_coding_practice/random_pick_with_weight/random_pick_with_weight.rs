@@ -18,8 +18,8 @@
 //! index 2.
 //!
 //! How it's tested: the tests try every ticket for examples and for 500 random lists of weights, so
-//! no statistics are involved. They also measure the memory for 50,000 weights and make 100,000
-//! picks, with a two-second CPU time limit.
+//! no statistics are involved. They also measure the memory for 50,000 weights, and how the time of
+//! a pick grows with the number of weights.
 
 /// Picks indexes in proportion to their weights.
 #[derive(Debug)]

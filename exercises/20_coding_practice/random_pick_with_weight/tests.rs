@@ -1,6 +1,7 @@
 use super::WeightedPicker;
 use counted::allocations;
-use counted::problem::{expect, large, run};
+use counted::growth::{LOG_N_PER_CALL, grows};
+use counted::problem::{expect, large, run, same_items};
 use seeded::cases;
 
 #[global_allocator]
@@ -98,41 +99,42 @@ fn random_weights_match_model() {
 
 #[test]
 fn picks_quickly_with_little_memory() {
-    large("50,000 weights of 100, and 100,000 picks", || {
+    grows(LOG_N_PER_CALL, 500, 64_000, "weights", |trial| {
+        let weights = vec![100; trial.size];
+        let picks = trial.time("equal weights, and one pick for each", || {
+            let picker = WeightedPicker::new(&weights).expect("new returned None");
+            Vec::from_iter((0..trial.size as u64).map(|i| picker.pick(100 * i + 50 * (i % 2))))
+        });
+        same_items(&picks, &Vec::from_iter(0..trial.size));
+    });
+
+    large("50,000 weights of 100", || {
         let weights = vec![100; 50_000];
-        let (picker, did) = allocations(|| WeightedPicker::new(&weights));
+        let (_picker, did) = allocations(|| WeightedPicker::new(&weights));
         assert!(
             did.left <= 800_000,
             "expected the picker to keep at most 800000 bytes, got {}",
             did.left
         );
-        let picker = picker.expect("new returned None");
-        for i in 0..100_000 {
-            let ticket = i as u64 * 50;
-            expect(format_args!("pick({ticket})"), i / 2, || {
-                picker.pick(ticket)
-            });
-        }
     });
 }
 
 #[test]
 fn picks_quickly_among_many_zero_weights() {
-    large(
-        "50,000 weights, all 0 except for three 1s, and 100,000 picks",
-        || {
-            let owners = [10_000, 25_000, 40_000];
-            let mut weights = vec![0; 50_000];
-            for owner in owners {
-                weights[owner] = 1;
-            }
-            let picker = WeightedPicker::new(&weights).expect("new returned None");
-            for i in 0..100_000 {
-                let ticket = i % 3;
-                expect(format_args!("pick({ticket})"), owners[ticket], || {
-                    picker.pick(ticket as u64)
-                });
-            }
-        },
-    );
+    grows(LOG_N_PER_CALL, 500, 64_000, "weights", |trial| {
+        let owners = [trial.size / 5, trial.size / 2, trial.size * 4 / 5];
+        let mut weights = vec![0; trial.size];
+        for owner in owners {
+            weights[owner] = 1;
+        }
+
+        let picks = trial.time(
+            "all weights are 0 except for three, and as many picks",
+            || {
+                let picker = WeightedPicker::new(&weights).expect("new returned None");
+                Vec::from_iter((0..trial.size as u64).map(|i| picker.pick(i % 3)))
+            },
+        );
+        same_items(&picks, &owners.repeat(trial.size)[..trial.size]);
+    });
 }

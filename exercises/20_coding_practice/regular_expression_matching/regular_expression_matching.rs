@@ -23,8 +23,8 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; all short patterns and random longer ones, checked
-//! against a brute-force solution; and both a pattern with 100 stars and a text of 20,000
-//! characters, under a two-second CPU time limit. Those tests have enough stack for recursion.
+//! against a brute-force solution; a pattern with 100 stars; and how the time grows with the length
+//! of the text. The last two have enough stack for recursion.
 
 /// The pattern has a `*` with nothing to repeat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,5 +1,6 @@
 use super::{InvalidPattern, is_match};
 use counted::big_stack;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{equal, expect, large};
 use seeded::cases;
 
@@ -148,7 +149,11 @@ fn does_not_take_exponential_time() {
 
 #[test]
 fn takes_linear_time_in_the_text() {
-    large("20,000 a's against a*.*a*.*ba*", || {
-        big_stack(|| equal(is_match(&"a".repeat(20_000), "a*.*a*.*ba*"), Ok(false)))
+    grows(LINEAR, 256, 20_000, "characters", |trial| {
+        let text = "a".repeat(trial.size);
+        let got = trial.time("only a's, against a*.*a*.*ba*", || {
+            is_match(&text, "a*.*a*.*ba*")
+        });
+        equal(got, Ok(false));
     });
 }

@@ -18,7 +18,7 @@
 //! so the result is `4`.
 //!
 //! How it's tested: the tests cover examples; 1,500 random cases, checked against every choice of
-//! digits; and numbers with up to about a million digits, with a two-second CPU time limit.
+//! digits; and numbers with up to 512,000 digits, whose time is compared with that of shorter ones.
 
 /// Returns the smallest number that remains after removing `k` digits.
 pub fn remove_k_digits(digits: &str, k: usize) -> String {

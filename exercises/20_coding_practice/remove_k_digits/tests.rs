@@ -1,5 +1,6 @@
 use super::remove_k_digits;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 use seeded::cases;
 
 /// Tries both keeping and removing each digit.
@@ -79,33 +80,38 @@ fn random_cases_match_brute_force() {
 
 #[test]
 fn takes_linear_time() {
-    for (runs, kept) in [
-        (["1", "5", "9", "2"], ["1", "2"]),
-        (["3", "3", "7", "7"], ["3", "3"]),
-    ] {
-        large(
-            &format!("50,000 of each of the digits {runs:?}, k = 100,000"),
-            move || {
-                let got =
-                    remove_k_digits(&runs.map(|digit| digit.repeat(50_000)).concat(), 100_000);
-                let expected = kept.map(|digit| digit.repeat(50_000)).concat();
-                same_items(
-                    &Vec::from_iter(got.chars()),
-                    &Vec::from_iter(expected.chars()),
-                );
-            },
-        );
-    }
+    grows(LINEAR, 1_000, 128_000, "digits", |trial| {
+        let run = trial.size / 4;
+        for (runs, kept) in [
+            (["1", "5", "9", "2"], ["1", "2"]),
+            (["3", "3", "7", "7"], ["3", "3"]),
+        ] {
+            let digits = runs.map(|digit| digit.repeat(run)).concat();
+            let input = format!("equal runs of {}, with k = n / 2", runs.join(", "));
+            let got = trial.time(&input, || remove_k_digits(&digits, 2 * run));
+
+            let expected = kept.map(|digit| digit.repeat(run)).concat();
+            same_items(
+                &Vec::from_iter(got.chars()),
+                &Vec::from_iter(expected.chars()),
+            );
+        }
+    });
 }
 
 #[test]
 fn does_not_shift_the_digits() {
-    large("a 1, a million zeros and a 7, k = 1", || {
-        let got = remove_k_digits(&format!("1{}7", "0".repeat(1_000_000)), 1);
+    grows(LINEAR, 2_000, 512_000, "digits", |trial| {
+        let digits = format!("1{}7", "0".repeat(trial.size - 2));
+        let got = trial.time("a 1, many zeros and a 7, with k = 1", || {
+            remove_k_digits(&digits, 1)
+        });
         assert!(got == "7", "expected 7, got {got:.60}");
-    });
-    large("500,000 nines and 500,000 ones, k = 999,998", || {
-        let got = remove_k_digits(&("9".repeat(500_000) + &"1".repeat(500_000)), 999_998);
+
+        let digits = "9".repeat(trial.size / 2) + &"1".repeat(trial.size / 2);
+        let got = trial.time("nines and then as many ones, with k = n - 2", || {
+            remove_k_digits(&digits, digits.len() - 2)
+        });
         assert!(got == "11", "expected 11, got {got:.60}");
     });
 }

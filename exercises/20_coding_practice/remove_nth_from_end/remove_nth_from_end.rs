@@ -16,7 +16,7 @@
 //! `Some(6)`.
 //!
 //! How it's tested: the tests cover every length up to 8 with every `n` up to 10, and they compare
-//! node addresses. A list of 200,000 nodes has a two-second CPU time limit.
+//! node addresses. They also measure how the time grows, up to 128,000 nodes.
 
 use std::fmt::Debug;
 

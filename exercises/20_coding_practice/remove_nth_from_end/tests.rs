@@ -1,6 +1,6 @@
 use super::{List, ListNode, remove_nth_from_end};
-use counted::big_stack;
-use counted::problem::{equal, expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect, same_items};
 
 fn list_of<T>(values: impl IntoIterator<Item = T, IntoIter: DoubleEndedIterator>) -> List<T> {
     values
@@ -113,12 +113,15 @@ fn keeps_the_other_nodes_at_either_end() {
 #[test]
 fn runs_in_linear_time() {
     check(4, 3);
-    large("the list 0..200000 with n = 100000", || {
-        let (removed, rest) = big_stack(|| {
-            let mut list = list_of(0..200_000);
-            (remove_nth_from_end(&mut list, 100_000), into_vec(list))
+    grows(LINEAR, 1_000, 128_000, "nodes", |trial| {
+        let half = trial.size / 2;
+        let mut list = list_of(0..2 * half);
+        let removed = trial.time("removing the middle node", || {
+            remove_nth_from_end(&mut list, half)
         });
-        equal(removed, Some(100_000));
-        same_items(&rest, &Vec::from_iter((0..100_000).chain(100_001..200_000)));
+
+        let rest = into_vec(list);
+        equal(removed, Some(half));
+        same_items(&rest, &Vec::from_iter((0..half).chain(half + 1..2 * half)));
     });
 }

@@ -9,15 +9,14 @@
 //! 1. A line whose payload starts with a letter is a text line. Text lines come first.
 //! 2. Sort text lines by payload, and break ties by ID.
 //! 3. All other lines are counter lines. They follow in their original order.
-//! 4. Your solution must handle an empty list, and one with a hundred thousand lines.
+//! 4. Take O(n log n) time for `n` lines. The list may be empty.
 //!
 //! Example: `["b7 3 1", "a1 zoo", "a2 ant", "a0 1 2"]` becomes
 //! `["a2 ant", "a1 zoo", "b7 3 1", "a0 1 2"]`.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as 2,000 random lists with few
-//! distinct IDs and payloads, checked against insertion sort. Two large inputs get two seconds of
-//! CPU time each: 60,000 text lines, and 40,000 counter lines followed by 40,000 text lines (`sort`
-//! takes a fraction of a second, while a quadratic sort takes over a minute).
+//! distinct IDs and payloads, checked against insertion sort. The time for up to 80,000 lines is
+//! compared with the time for a few hundred.
 
 /// Returns the sort key of a line.
 fn key(line: &str) -> (bool, &str, &str) {

@@ -1,5 +1,8 @@
 use super::reorder;
-use counted::{ends, expect, no_panic};
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::same_items;
+use counted::{expect, no_panic};
+use seeded::Rng;
 
 #[track_caller]
 fn check<const N: usize>(lines: [&str; N], expected: [&str; N]) {
@@ -150,41 +153,30 @@ fn random_lists_match_insertion_sort() {
 
 #[test]
 fn handles_sixty_thousand_lines() {
-    ends(|doing| {
-        doing.note(|| "60,000 text lines".into());
-        let owned: Vec<String> = (0..60_000_u32)
-            .map(|i| format!("id{i} text {:05}", i * 7_919 % 60_000))
-            .collect();
-        let mut lines: Vec<&str> = owned.iter().map(String::as_str).collect();
-        reorder(&mut lines);
-        for (i, line) in lines.iter().enumerate() {
-            assert!(
-                line.ends_with(&format!(" text {i:05}")),
-                "60,000 text lines: number {i} is {line:?}"
-            );
-        }
+    grows(N_LOG_N, 256, 60_000, "lines", |trial| {
+        let owned = Vec::from_iter((0..trial.size).map(|i| format!("id{} text {i:05}", i % 97)));
+        let sorted = Vec::from_iter(owned.iter().map(String::as_str));
+        let mut lines = sorted.clone();
+        Rng::new(trial.seed).shuffle(&mut lines);
+
+        trial.time("text lines in random order", || reorder(&mut lines));
+        same_items(&lines, &sorted);
     });
 }
 
 #[test]
 fn handles_text_lines_after_many_counters() {
-    ends(|doing| {
-        doing.note(|| "40,000 counter lines, then 40,000 text lines".into());
-        let owned: Vec<String> = (0..80_000_u32)
-            .map(|i| match i {
-                0..40_000 => format!("id{i} {i}"),
-                _ => format!("id{i} text {i}"),
-            })
-            .collect();
-        let mut lines: Vec<&str> = owned.iter().map(String::as_str).collect();
-        reorder(&mut lines);
-        for (i, line) in lines.iter().enumerate() {
-            let expected = &owned[(i + 40_000) % 80_000];
-            expect!(
-                line,
-                expected,
-                "40,000 counter lines, then 40,000 text lines: line {i}"
-            );
-        }
+    grows(N_LOG_N, 256, 80_000, "lines", |trial| {
+        let half = trial.size / 2;
+        let counters = (0..half).map(|i| format!("id{i} {i}"));
+        let texts = (0..half).map(|i| format!("id{i} text {i:05}"));
+        let owned = Vec::from_iter(counters.chain(texts));
+        let mut lines = Vec::from_iter(owned.iter().map(String::as_str));
+        let expected = [&lines[half..], &lines[..half]].concat();
+
+        trial.time("counter lines, and then as many text lines", || {
+            reorder(&mut lines)
+        });
+        same_items(&lines, &expected);
     });
 }

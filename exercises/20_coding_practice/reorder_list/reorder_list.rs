@@ -11,8 +11,8 @@
 //!
 //! Example: `a -> b -> c -> d -> e` becomes `a -> e -> b -> d -> c`.
 //!
-//! How it's tested: the tests cover every length up to 20, and they compare node addresses. A list
-//! of 100,000 nodes has a two-second CPU time limit.
+//! How it's tested: the tests cover every length up to 20, and they compare node addresses. The
+//! time for 100,000 nodes is compared with the time for a short list.
 
 use std::fmt::Debug;
 

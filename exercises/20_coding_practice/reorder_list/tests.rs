@@ -1,6 +1,6 @@
 use super::{List, ListNode, reorder};
-use counted::big_stack;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 
 #[test]
 fn solves_the_example() {
@@ -57,13 +57,13 @@ fn relinks_existing_nodes() {
 #[test]
 fn runs_in_linear_time() {
     check(4);
-    large("the list 0..100000", || {
-        let values = big_stack(|| {
-            let mut list = list_of(0..100_000);
-            reorder(&mut list);
-            into_vec(list)
-        });
-        same_items(&values, &alternate_ends(&Vec::from_iter(0..100_000)));
+    grows(LINEAR, 800, 100_000, "nodes", |trial| {
+        let mut list = list_of(0..trial.size);
+        trial.time("consecutive numbers", || reorder(&mut list));
+        same_items(
+            &into_vec(list),
+            &alternate_ends(&Vec::from_iter(0..trial.size)),
+        );
     });
 }
 

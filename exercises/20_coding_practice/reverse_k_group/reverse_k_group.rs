@@ -14,8 +14,8 @@
 //! Example: with `k = 3`, the list `a b c d e f g h` becomes `c b a f e d g h`.
 //!
 //! How it's tested: the tests cover every length up to 12 with every `k` up to 13, and they compare
-//! node addresses. Lists of 150,000 nodes with `k = 3` and `k = 60,000` have a two-second CPU time
-//! limit.
+//! node addresses. They measure how the time grows with the list, both for small groups and for
+//! large ones.
 
 use std::fmt::Debug;
 

@@ -1,6 +1,6 @@
 use super::{List, ListNode, reverse_groups};
-use counted::big_stack;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{expect, same_items};
 
 fn list_of<T>(values: impl IntoIterator<Item = T, IntoIter: DoubleEndedIterator>) -> List<T> {
     values
@@ -95,10 +95,14 @@ fn relinks_existing_nodes() {
 #[test]
 fn runs_in_linear_time() {
     check(4, 2);
-    for k in [3, 60_000] {
-        large(&format!("the list 0..150000 with k = {k}"), move || {
-            let values = big_stack(|| into_vec(reverse_groups(list_of(0..150_000), k)));
-            same_items(&values, &reversed_chunks((0..150_000).collect(), k));
-        });
-    }
+    grows(LINEAR, 1_000, 128_000, "nodes", |trial| {
+        for (input, k) in [("k = 3", 3), ("k is 40% of the length", trial.size * 2 / 5)] {
+            let list = list_of(0..trial.size);
+            let got = trial.time(input, || reverse_groups(list, k));
+            same_items(
+                &into_vec(got),
+                &reversed_chunks((0..trial.size).collect(), k),
+            );
+        }
+    });
 }

@@ -13,8 +13,8 @@
 //! Example: the row rotten, fresh, fresh, fresh, rotten returns `Some(2)`.
 //!
 //! How it's tested: the tests cover examples; 1,000 random grids, checked against a
-//! minute-by-minute simulation; and grids of 40,000 cells or more, including a winding corridor and
-//! a row of rotten cells. Tests with large inputs have a two-second CPU time limit.
+//! minute-by-minute simulation; and how the time grows with the grid, for a winding corridor and
+//! for a row of rotten cells.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cell {

@@ -1,4 +1,5 @@
 use super::{Cell, minutes};
+use counted::growth::{LINEAR, grows};
 use counted::problem::{equal, expect, large};
 use seeded::{Rng, cases};
 
@@ -38,16 +39,23 @@ fn random_grids_match_simulation() {
 
 #[test]
 fn searches_grid_once() {
-    large("a corridor of 20,401 cells with rot at one end", || {
-        let mut cells = corridor();
+    grows(LINEAR, 256, 40_000, "cells", |trial| {
+        let mut cells = corridor(trial.size.isqrt());
+        let length = cells.iter().flatten().filter(|&&cell| cell == 1).count();
         cells[0][0] = 2;
-        equal(minutes(&oranges(&cells)), Some(20_400));
-    });
-    large("20 by 2,000 cells with a rotten first row", || {
-        let mut cells = vec![vec![1; 2_000]; 20];
+        let grid = oranges(&cells);
+        let got = trial.time("a winding corridor with rot at one end", || minutes(&grid));
+        equal(got, Some(length - 1));
+
+        let mut cells = vec![vec![1; trial.size / 8]; 8];
         cells[0].fill(2);
-        equal(minutes(&oranges(&cells)), Some(19));
+        let grid = oranges(&cells);
+        let got = trial.time("eight rows, the first of which is rotten", || {
+            minutes(&grid)
+        });
+        equal(got, Some(7));
     });
+
     for (rows, columns) in [(1, 66_000), (300, 1)] {
         large(
             &format!("{rows} by {columns} cells, only the last one rotten"),
@@ -96,11 +104,15 @@ fn touching(cells: &[Vec<u64>]) -> Vec<(usize, usize)> {
     pairs
 }
 
-/// Builds a 201 by 201 grid with a corridor of 20,401 ones winding from the top left corner.
-fn corridor() -> Vec<Vec<u64>> {
-    let open = |r: usize, c: usize| matches!((r % 4, c), (0 | 2, _) | (1, 200) | (3, 0));
-    (0..201)
-        .map(|r| (0..201).map(|c| u64::from(open(r, c))).collect())
+/// Builds a square grid with a corridor of ones winding from the top left corner.
+fn corridor(side: usize) -> Vec<Vec<u64>> {
+    let open = |r: usize, c: usize| match r % 4 {
+        1 => c == side - 1,
+        3 => c == 0,
+        _ => true,
+    };
+    (0..side)
+        .map(|r| (0..side).map(|c| u64::from(open(r, c))).collect())
         .collect()
 }
 

@@ -20,8 +20,8 @@
 //! medians?
 //!
 //! How it's tested: the tests cover examples; all streams of up to six elements drawn from three
-//! values, and longer random streams, checked by sorting; comparison counts for each call; and
-//! 40,000 large elements. Tests with large inputs also have a two-second CPU time limit.
+//! values, and longer random streams, checked by sorting; comparison counts for each call; and how
+//! the time of `push` grows in a stream of up to 40,000 large elements.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

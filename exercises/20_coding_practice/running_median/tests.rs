@@ -1,5 +1,6 @@
 use super::Medians;
-use counted::problem::bounded::{expect, large};
+use counted::growth::{LOG_N_PER_CALL, grows};
+use counted::problem::bounded::expect;
 use counted::problem::equal;
 use counted::{Probe, at_most, counts};
 use seeded::cases;
@@ -51,24 +52,24 @@ fn each_call_makes_few_comparisons() {
 
 #[test]
 fn a_push_moves_few_items() {
-    large(
-        "40,000 items of 512 bytes, each of which belongs in the middle",
-        u64::MAX,
-        || {
-            let mut stream = Medians::default();
-            for i in (1..=20_000).rev() {
-                for key in [-i, i] {
-                    at_most(120, || stream.push((Probe::new(key), [0_u8; 508])));
+    grows(LOG_N_PER_CALL, 128, 40_000, "items", |trial| {
+        let mut stream = Medians::default();
+        trial.time(
+            "items of 512 bytes, each of which belongs in the middle",
+            || {
+                for i in (1..=trial.size as i32 / 2).rev() {
+                    for key in [-i, i] {
+                        at_most(120, || stream.push((Probe::new(key), [0_u8; 508])));
+                    }
                 }
-            }
-            equal(
-                stream
-                    .medians()
-                    .map(|(low, high)| (*low.0.inner(), *high.0.inner())),
-                Some((-1, 1)),
-            );
-        },
-    );
+            },
+        );
+
+        let medians = stream
+            .medians()
+            .map(|(low, high)| (*low.0.inner(), *high.0.inner()));
+        equal(medians, Some((-1, 1)));
+    });
 }
 
 /// Returns all lists of up to `most` of these values, shortest first.

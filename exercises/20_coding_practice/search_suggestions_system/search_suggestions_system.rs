@@ -19,8 +19,7 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; random catalogs, checked against a brute-force
-//! solution; and up to 4,000 requests to a catalog of 20,000 products, under a two-second CPU time
-//! limit.
+//! solution; and how the time per request grows with the catalog, up to 20,000 products.
 
 /// A list of products that suggests completions.
 #[derive(Debug)]

@@ -1,5 +1,6 @@
 use super::Catalog;
-use counted::problem::{equal, expect, large, run, same_items};
+use counted::growth::{LOG_N_PER_CALL, grows};
+use counted::problem::{equal, expect, run, same_items};
 use seeded::cases;
 use std::collections::BTreeSet;
 
@@ -56,48 +57,56 @@ fn random_catalogs_match_brute_force() {
 
 #[test]
 fn does_not_scan_the_catalog() {
-    large("4,000 requests to a catalog of 20,000 products", || {
-        let name = |i: usize| format!("sku{i:05}");
-        let catalog = Catalog::new((0..20_000).rev().map(name).collect());
-        for i in 16_000..20_000 {
-            let lists = catalog.suggest(&name(i));
-            equal(lists.len(), 8);
-            same_items(&lists[0], &["sku00000", "sku00001", "sku00002"]);
-            same_items(&lists[7], &[name(i).as_str()]);
-        }
+    grows(LOG_N_PER_CALL, 128, 20_000, "products", |trial| {
+        let names = Vec::from_iter((0..trial.size).map(|i| format!("sku{i:05}")));
+        let products = Vec::from_iter(names.iter().rev().cloned());
+
+        trial.time("many requests for the last few products", || {
+            let catalog = Catalog::new(products);
+            for name in names.iter().rev().take(16).cycle().take(trial.size / 5) {
+                let lists = catalog.suggest(name);
+                equal(lists.len(), 8);
+                same_items(&lists[0], &["sku00000", "sku00001", "sku00002"]);
+                same_items(&lists[7], &[name.as_str()]);
+            }
+        });
     });
 }
 
 #[test]
 fn stops_after_the_last_match() {
-    large(
-        "2,000 requests that match only the first of 20,000 products",
-        || {
-            let others = (1..20_000).map(|i| format!("sku{i:05}"));
-            let catalog = Catalog::new(others.chain(["accessories".to_string()]).collect());
-            for _ in 0..2_000 {
+    grows(LOG_N_PER_CALL, 128, 20_000, "products", |trial| {
+        let mut products = Vec::from_iter((1..trial.size).map(|i| format!("sku{i:05}")));
+        products.push("accessories".to_string());
+
+        trial.time("many requests that match only the first product", || {
+            let catalog = Catalog::new(products);
+            for _ in 0..trial.size / 10 {
                 equal(
                     catalog.suggest("accessories"),
                     vec![vec!["accessories"]; 11],
                 );
             }
-        },
-    );
+        });
+    });
 }
 
 #[test]
 fn does_not_scan_duplicates() {
-    large(
-        "4,000 requests to a catalog that lists pen 20,000 times",
-        || {
-            let mut products = vec!["pen".to_string(); 20_000];
-            products.push("pencil".to_string());
-            let catalog = Catalog::new(products);
-            for _ in 0..4_000 {
-                equal(catalog.suggest("pen"), vec![vec!["pen", "pencil"]; 3]);
-            }
-        },
-    );
+    grows(LOG_N_PER_CALL, 128, 20_000, "products", |trial| {
+        let mut products = vec!["pen".to_string(); trial.size];
+        products.push("pencil".to_string());
+
+        trial.time(
+            "many requests to a catalog that lists pen again and again",
+            || {
+                let catalog = Catalog::new(products);
+                for _ in 0..trial.size / 5 {
+                    equal(catalog.suggest("pen"), vec![vec!["pen", "pencil"]; 3]);
+                }
+            },
+        );
+    });
 }
 
 /// Returns all strings of up to `max_len` of these characters, shortest first.

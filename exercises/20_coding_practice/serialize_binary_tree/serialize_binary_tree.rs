@@ -14,8 +14,8 @@
 //! different trees, so they need different strings.
 //!
 //! How it's tested: the tests cover round trips for all shapes of up to six nodes, and for deep and
-//! wide trees of at least 100,000 nodes, with a two-second CPU time limit each. The stack is 256
-//! MiB for those, so recursion is fine.
+//! wide trees of up to 128,000 nodes, whose time is compared with that of small ones. The stack is
+//! 256 MiB for those, so recursion is fine.
 
 /// A binary tree. `None` is the empty tree.
 pub type Tree = Option<Box<TreeNode>>;

@@ -1,5 +1,5 @@
-use super::{Tree, TreeNode, deserialize, serialize};
-use counted::big_stack;
+use super::{ParseError, Tree, TreeNode, deserialize, serialize};
+use counted::growth::{LINEAR, Trial, grows};
 use counted::problem::{expect, large, run};
 use seeded::Rng;
 
@@ -77,51 +77,56 @@ fn restores_all_small_shapes() {
 
 #[test]
 fn handles_a_wide_tree_with_long_values() {
-    fn perfect(levels: i64) -> Tree {
-        if levels == 0 {
-            return None;
-        }
-        node(i64::MIN + levels, perfect(levels - 1), perfect(levels - 1))
+    fn balanced(nodes: usize, value: i64) -> Tree {
+        let below = nodes.checked_sub(1)?;
+        node(
+            value,
+            balanced(below / 2, value + 1),
+            balanced(below - below / 2, value + 1),
+        )
     }
-    large("a perfect tree of 131,071 values near i64::MIN", || {
-        let tree = perfect(17);
+
+    large("a perfect tree of 1,023 values near i64::MIN", || {
+        let tree = balanced(1_023, i64::MIN);
         let text = serialize(&tree);
-        let limit = 32 * 131_072;
-        assert!(
-            text.len() <= limit,
-            "expected at most {limit} bytes, got {}",
-            text.len()
-        );
-        assert!(
-            deserialize(&text) == Ok(tree),
-            "expected the original tree after a round trip"
-        );
+        check_copy(&tree, 1_023, &text, deserialize(&text));
+    });
+    grows(LINEAR, 500, 128_000, "nodes", |trial| {
+        time_round_trip(trial, "a balanced tree", &balanced(trial.size, 0));
     });
 }
 
 #[test]
 fn handles_deep_trees() {
-    for side in ["left", "right"] {
-        large(&format!("a path of 100,000 {side} children"), move || {
-            big_stack(|| {
-                let tree = (0..100_000).fold(None, |child, value| {
-                    if side == "left" {
-                        node(value, child, None)
-                    } else {
-                        node(value, None, child)
-                    }
-                });
-                let text = serialize(&tree);
-                assert!(
-                    text.len() <= 3_200_032,
-                    "expected at most 3200032 bytes, got {}",
-                    text.len()
-                );
-                assert!(
-                    deserialize(&text) == Ok(tree),
-                    "expected the original tree after a round trip"
-                );
-            })
-        });
-    }
+    grows(LINEAR, 500, 100_000, "nodes", |trial| {
+        let tree = (0..trial.size as i64).fold(None, |child, i| node(i % 10, None, child));
+        time_round_trip(trial, "a path of right children", &tree);
+    });
+    grows(LINEAR, 500, 100_000, "nodes", |trial| {
+        let tree = (0..trial.size as i64).fold(None, |child, i| node(i64::MIN + i, child, None));
+        time_round_trip(trial, "a path of left children with long values", &tree);
+    });
+}
+
+fn time_round_trip(trial: &Trial, input: &str, tree: &Tree) {
+    let (text, copy) = trial.time(input, || {
+        let text = serialize(tree);
+        let copy = deserialize(&text);
+        (text, copy)
+    });
+    check_copy(tree, trial.size, &text, copy);
+}
+
+/// Checks the length of a large tree's string, and the tree that was read back from it.
+fn check_copy(tree: &Tree, nodes: usize, text: &str, copy: Result<Tree, ParseError>) {
+    let limit = 32 * (nodes + 1);
+    assert!(
+        text.len() <= limit,
+        "expected at most {limit} bytes, got {}",
+        text.len()
+    );
+    assert!(
+        copy.as_ref() == Ok(tree),
+        "expected the original tree after a round trip"
+    );
 }

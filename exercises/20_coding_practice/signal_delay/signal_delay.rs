@@ -24,7 +24,7 @@
 //! Before you start: the cost of a link depends on when you arrive. Can arriving later ever help?
 //!
 //! How it's tested: the tests cover examples; 1,000 random networks, checked against Bellman-Ford;
-//! and 30,000 hosts. Tests with large inputs also have a two-second CPU time limit.
+//! and how the time grows with the network, up to 30,000 hosts.
 
 #[derive(Clone, Copy, Debug)]
 pub struct Link {

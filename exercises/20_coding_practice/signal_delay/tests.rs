@@ -1,5 +1,6 @@
 use super::{Link, last_arrival};
-use counted::problem::bounded::{expect, large};
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::bounded::expect;
 use counted::problem::equal;
 use seeded::cases;
 
@@ -79,17 +80,16 @@ fn random_networks_match_bellman_ford() {
 
 #[test]
 fn the_next_host_is_found_without_a_scan() {
-    large(
-        "a chain of 30,000 hosts, each with a slow link from the start",
-        u64::MAX,
-        || {
-            let n = 30_000;
-            let lines: Vec<Line> = (1..n)
-                .flat_map(|i| [(i, i - 1, 2, 1), (n - 1, i - 1, 1, 1_000_000)])
-                .collect();
-            equal(ask(n, &[n - 1], &lines), Some(59_997));
-        },
-    );
+    grows(N_LOG_N, 100, 30_000, "hosts", |trial| {
+        let n = trial.size;
+        let lines: Vec<Line> = (1..n)
+            .flat_map(|i| [(i, i - 1, 2, 1), (n - 1, i - 1, 1, 1_000_000)])
+            .collect();
+
+        let input = "a path of hosts, each with a slow link from the start";
+        let got = trial.time(input, || ask(n, &[n - 1], &lines));
+        equal(got, Some(2 * n as u64 - 3));
+    });
 }
 
 fn ask(hosts: usize, starts: &[usize], lines: &[Line]) -> Option<u64> {

@@ -15,8 +15,7 @@
 //! Example: `/srv//www/./old/../.config/` becomes `/srv/www/.config`.
 //!
 //! How it's tested: the tests cover examples; all strings of up to eight characters from `/`, `.`
-//! and `a`, checked against a simple model; and paths with 200,000 components, with a two-second
-//! CPU time limit.
+//! and `a`, checked against a simple model; and how the time grows, up to 200,000 components.
 
 /// Returns the normalized form of an absolute path, or `None` if the path isn't absolute.
 pub fn simplify_path(path: &str) -> Option<String> {

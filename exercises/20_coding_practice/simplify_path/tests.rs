@@ -1,6 +1,6 @@
 use super::simplify_path;
-
-use counted::problem::{expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::expect;
 
 /// Returns all strings of up to `max_len` of these characters, shortest first.
 fn strings(max_len: u32, alphabet: &str) -> Vec<String> {
@@ -96,21 +96,24 @@ fn short_strings_match_model() {
 
 #[test]
 fn handles_deep_path() {
-    large(
-        "/dir 100,000 times, then /.. 99,999 times, then /end",
-        || {
-            let path = "/dir".repeat(100_000) + &"/..".repeat(99_999) + "/end";
-            let got = simplify_path(&path).unwrap_or_default();
-            assert!(got == "/dir/end", "expected /dir/end, got {got:.60}");
-        },
-    );
+    grows(LINEAR, 1_000, 200_000, "components", |trial| {
+        let depth = trial.size / 2;
+        let path = "/dir".repeat(depth) + &"/..".repeat(depth - 1) + "/end";
+        let got = trial.time(
+            "/dir many times, then /.. one time fewer, then /end",
+            || simplify_path(&path).unwrap_or_default(),
+        );
+        assert!(got == "/dir/end", "expected /dir/end, got {got:.60}");
+    });
 }
 
 #[test]
 fn handles_long_result() {
-    large("/dir 200,000 times", || {
-        let path = "/dir".repeat(200_000);
-        let got = simplify_path(&path).unwrap_or_default();
+    grows(LINEAR, 1_000, 200_000, "components", |trial| {
+        let path = "/dir".repeat(trial.size);
+        let got = trial.time("/dir many times", || {
+            simplify_path(&path).unwrap_or_default()
+        });
         assert!(
             got == path,
             "expected the same path, got {} bytes that start with {got:.60}",

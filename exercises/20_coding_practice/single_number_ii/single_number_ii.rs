@@ -16,8 +16,8 @@
 //! [4, 9, 0, 9, 4, 4, 9]      ->    0
 //! ```
 //!
-//! How it's tested: the tests cover examples; the extreme values; random lists; and a list of
-//! 150,001 IDs, with an allocation count and a two-second CPU time limit.
+//! How it's tested: the tests cover examples; the extreme values; random lists; and lists of up to
+//! 128,000 IDs, where they count allocations and measure how the time grows.
 
 /// Returns the value that appears once. All other values appear three times.
 pub fn single_number(ids: &[i64]) -> i64 {

@@ -1,6 +1,7 @@
 use super::single_number;
 use counted::allocations;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 #[global_allocator]
@@ -63,9 +64,12 @@ fn handles_random_lists() {
 
 #[test]
 fn takes_linear_time_without_allocating() {
-    large("150,001 IDs", || {
-        let mut ids = Vec::from_iter(0..50_000).repeat(3);
-        ids.insert(140_000, 1 << 40);
-        equal(allocating(0, || single_number(&ids)), 1 << 40);
+    grows(LINEAR, 1_000, 128_000, "IDs", |trial| {
+        let mut ids = Vec::from_iter(0..trial.size as i64 / 3).repeat(3);
+        ids.insert(ids.len() * 9 / 10, 1 << 40);
+        let got = trial.time("the single ID is near the end", || {
+            allocating(0, || single_number(&ids))
+        });
+        equal(got, 1 << 40);
     });
 }

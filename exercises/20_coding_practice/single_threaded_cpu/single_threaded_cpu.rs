@@ -15,7 +15,7 @@
 //! just as job 0 finishes, and it is shorter than job 1.
 //!
 //! How it's tested: the tests cover examples; random lists of up to eight jobs, checked against a
-//! simple simulation; and several lists of 40,000 jobs, with a two-second CPU time limit.
+//! simple simulation; and how the time grows for several patterns of arrivals, up to 40,000 jobs.
 
 /// Returns the indexes of the jobs in the order in which they run.
 pub fn run_order(jobs: &[(u64, u64)]) -> Vec<usize> {

@@ -1,34 +1,7 @@
 use super::run_order;
-use counted::ends;
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::{equal, large, same_items};
 use seeded::cases;
-use std::fmt::Debug;
-
-/// Runs a test on a large input, with a CPU time limit.
-fn large(what: &str, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        test();
-    });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-/// Compares two long lists and reports only the first difference.
-#[track_caller]
-fn same_items<T: PartialEq + Debug>(got: &[T], expected: &[T]) {
-    for (i, (got, expected)) in got.iter().zip(expected).enumerate() {
-        assert!(
-            got == expected,
-            "at index {i}: expected {expected:?}, got {got:?}"
-        );
-    }
-    let (got, expected) = (got.len(), expected.len());
-    assert!(got == expected, "expected {expected} elements, got {got}");
-}
 
 fn simulate(jobs: &[(u64, u64)]) -> Vec<usize> {
     let (mut left, mut order, mut now) = (Vec::from_iter(0..jobs.len()), Vec::new(), 0);
@@ -88,30 +61,30 @@ fn random_jobs_match_simulation() {
 
 #[test]
 fn handles_many_jobs_and_large_times() {
-    large(
-        "40,000 ever shorter jobs that all arrive at time 10^12",
-        || {
-            let late = 10_u64.pow(12);
-            let jobs: Vec<(u64, u64)> = (0..40_000).map(|i| (late, late - i)).collect();
-            same_items(&run_order(&jobs), &Vec::from_iter((0..40_000).rev()));
-        },
-    );
+    grows(N_LOG_N, 256, 40_000, "jobs", |trial| {
+        let late = 10_u64.pow(12);
+        let jobs = Vec::from_iter((0..trial.size as u64).map(|i| (late, late - i)));
+        let order = trial.time("ever shorter jobs that all arrive at time 10^12", || {
+            run_order(&jobs)
+        });
+        same_items(&order, &Vec::from_iter((0..trial.size).rev()));
+    });
 }
 
 #[test]
 fn handles_many_separate_arrivals() {
-    large(
-        "40,000 jobs, listed latest first, with idle time between them",
-        || {
-            let jobs: Vec<(u64, u64)> = (0..40_000).rev().map(|i| (10 * i, 1)).collect();
-            same_items(&run_order(&jobs), &Vec::from_iter((0..40_000).rev()));
-        },
-    );
-    large(
-        "40,000 equal jobs that arrive twice as fast as they finish",
-        || {
-            let jobs: Vec<(u64, u64)> = (0..40_000).map(|i| (i, 2)).collect();
-            same_items(&run_order(&jobs), &Vec::from_iter(0..40_000));
-        },
-    );
+    grows(N_LOG_N, 256, 40_000, "jobs", |trial| {
+        let jobs = Vec::from_iter((0..trial.size as u64).rev().map(|i| (10 * i, 1)));
+        let order = trial.time("listed latest first, with idle time between them", || {
+            run_order(&jobs)
+        });
+        same_items(&order, &Vec::from_iter((0..trial.size).rev()));
+
+        let jobs = Vec::from_iter((0..trial.size as u64).map(|i| (i, 2)));
+        let order = trial.time(
+            "equal jobs that arrive twice as fast as they finish",
+            || run_order(&jobs),
+        );
+        same_items(&order, &Vec::from_iter(0..trial.size));
+    });
 }

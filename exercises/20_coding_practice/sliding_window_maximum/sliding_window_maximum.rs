@@ -13,7 +13,7 @@
 //!
 //! How it's tested: the tests cover examples; 1,500 random lists with many duplicates, checked
 //! against a scan of each window; comparison counts for rising, falling, sawtooth and constant
-//! lists of 20,000 elements; and 600,000 elements, with a two-second CPU time limit.
+//! lists of 20,000 elements; and how the time grows when the window is half of a long list.
 
 use std::fmt::Debug;
 

@@ -1,4 +1,5 @@
 use super::window_maximums;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{expect, large, same_items};
 use counted::{Probe, at_most, counts};
 use seeded::cases;
@@ -97,9 +98,12 @@ fn makes_a_linear_number_of_comparisons() {
 
 #[test]
 fn does_not_shift_the_window() {
-    large("600,000 falling elements, k = 300,000", || {
-        let items: Vec<u32> = (0..600_000).rev().collect();
-        let expected = Vec::from_iter(&items[..=300_000]);
-        same_items(&window_maximums(&items, 300_000), &expected);
+    grows(LINEAR, 1_000, 256_000, "elements", |trial| {
+        let items: Vec<u32> = (0..trial.size as u32).rev().collect();
+        let k = trial.size / 2;
+        let got = trial.time("falling elements, with k = n / 2", || {
+            window_maximums(&items, k)
+        });
+        same_items(&got, &Vec::from_iter(&items[..=trial.size - k]));
     });
 }

@@ -15,8 +15,8 @@
 //! `[3]`. The largest sum is 11.
 //!
 //! How it's tested: the tests cover examples; random lists of up to eight elements, checked against
-//! all possible splits; and 50,000 elements in up to 25,000 parts, with a two-second CPU time
-//! limit.
+//! all possible splits; and how the time grows with the number of elements, when there are half as
+//! many parts.
 
 /// Returns the smallest possible sum of the largest part.
 pub fn min_largest_sum(sizes: &[u64], parts: usize) -> u64 {

@@ -1,4 +1,5 @@
 use super::min_largest_sum;
+use counted::growth::{Complexity, grows};
 use counted::problem::{equal, large};
 use seeded::cases;
 
@@ -65,14 +66,18 @@ fn random_lists_match_brute_force() {
 
 #[test]
 fn handles_many_parts() {
-    large("50,001 elements of 1,000,000 in 1,000 parts", || {
-        equal(solve(&vec![1_000_000; 50_001], 1_000), 51_000_000)
+    large("501 elements of 1,000,000 in 10 parts", || {
+        equal(solve(&[1_000_000; 501], 10), 51_000_000)
     });
 }
 
 #[test]
 fn time_does_not_depend_on_the_number_of_parts() {
-    large("50,001 elements of 1,000,000 in 25,000 parts", || {
-        equal(solve(&vec![1_000_000; 50_001], 25_000), 3_000_000)
+    let rule = Complexity::new("O(n log s)", |n| n * (n * 1e6).log2());
+    grows(rule, 500, 128_000, "elements", |trial| {
+        let parts = trial.size / 2;
+        let sizes = vec![1_000_000; 2 * parts + 1];
+        let got = trial.time("equal sizes in half as many parts", || solve(&sizes, parts));
+        equal(got, 3_000_000);
     });
 }

@@ -14,7 +14,7 @@
 //! `[4, -1, 1]`, `[-1, 1, 3, 1]`, `[1, 3]` and `[3, 1]`.
 //!
 //! How it's tested: the tests cover examples; 1,500 random lists, checked against all subarrays;
-//! and lists of up to 60,000 values, with a two-second CPU time limit.
+//! and how the time grows, up to 60,000 values.
 
 /// Returns the number of nonempty subarrays whose sum is `k`.
 pub fn subarray_sum(nums: &[i32], k: i32) -> u64 {

@@ -1,5 +1,6 @@
 use super::subarray_sum;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 use seeded::cases;
 
 fn check(nums: &[i32], k: i32) {
@@ -65,10 +66,16 @@ fn random_lists_match_brute_force() {
 
 #[test]
 fn handles_long_lists() {
-    large("60,000 zeros, k = 0", || {
-        equal(subarray_sum(&vec![0; 60_000], 0), 1_800_030_000)
-    });
-    large("40,000 ones, k = 20,000", || {
-        equal(subarray_sum(&vec![1; 40_000], 20_000), 20_001)
+    grows(LINEAR, 400, 60_000, "values", |trial| {
+        let n = trial.size as u64;
+        let zeros = vec![0; trial.size];
+        let got = trial.time("only zeros, with k = 0", || subarray_sum(&zeros, 0));
+        equal(got, n * (n + 1) / 2);
+
+        let ones = vec![1; trial.size];
+        let got = trial.time("only ones, with k = n / 2", || {
+            subarray_sum(&ones, n as i32 / 2)
+        });
+        equal(got, n - n / 2 + 1);
     });
 }

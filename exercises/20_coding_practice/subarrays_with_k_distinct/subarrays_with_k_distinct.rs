@@ -15,8 +15,8 @@
 //! Example: for `xxyz` and `k = 2`, the result is 3. The subarrays are `xxy`, `xy` and `yz`.
 //!
 //! How it's tested: the tests cover examples; all strings of up to six letters from `a`, `b` and
-//! `c`, checked against all subarrays; and operation counts for up to 93,000 elements, with a
-//! two-second CPU time limit.
+//! `c`, checked against all subarrays; operation counts for up to 93,000 elements; and how the time
+//! grows when `k` is half of `n`.
 
 use std::fmt::Debug;
 use std::hash::Hash;

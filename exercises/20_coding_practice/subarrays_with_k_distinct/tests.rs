@@ -1,4 +1,5 @@
 use super::count_subarrays;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{equal, expect, large};
 use counted::{Probe, at_most, counts};
 
@@ -109,7 +110,12 @@ fn handles_large_count() {
 
 #[test]
 fn time_does_not_depend_on_k() {
-    large("30,000 distinct elements, k = 15,000", || {
-        equal(count_subarrays(&Vec::from_iter(0..30_000), 15_000), 15_001);
+    grows(LINEAR, 100, 30_000, "elements", |trial| {
+        let items = Vec::from_iter(0..trial.size);
+        let k = trial.size / 2;
+        let got = trial.time("distinct elements, with k = n / 2", || {
+            count_subarrays(&items, k)
+        });
+        equal(got, (trial.size - k + 1) as u64);
     });
 }

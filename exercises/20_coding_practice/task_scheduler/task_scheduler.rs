@@ -16,7 +16,7 @@
 //! `X Y Z X Y - X`, where `-` is an idle slot.
 //!
 //! How it's tested: the tests check the tasks, the gaps and the length of your schedule. They cover
-//! examples, random inputs, and 52,000 tasks with a two-second CPU time limit.
+//! examples and random inputs, and measure how the time grows, up to 52,000 tasks.
 
 /// Returns a shortest schedule with at least `cooldown` slots between equal tasks.
 pub fn schedule(tasks: &[char], cooldown: usize) -> Vec<Option<char>> {

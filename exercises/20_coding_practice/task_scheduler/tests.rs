@@ -1,16 +1,8 @@
 use super::schedule;
-use counted::ends;
+use counted::growth::{LINEAR, grows};
+use counted::problem::large;
 use seeded::cases;
 use std::collections::BTreeMap;
-
-/// Runs a test on a large input, with a CPU time limit.
-fn large(what: &str, test: impl FnOnce() + Send + 'static) {
-    let what = what.to_string();
-    ends(move |doing| {
-        doing.note(|| what.clone());
-        test();
-    });
-}
 
 fn tally(tasks: impl Iterator<Item = char>) -> BTreeMap<char, usize> {
     let mut tally = BTreeMap::new();
@@ -119,9 +111,12 @@ fn random_inputs_with_many_types_get_shortest_schedules() {
 
 #[test]
 fn handles_many_tasks() {
-    large("2,000 tasks of each type with a cooldown of 25", || {
-        let tasks: String = ('A'..='Z').flat_map(|task| [task; 2_000]).collect();
-        if let Some(problem) = problem(&tasks, 25, &schedule(&Vec::from_iter(tasks.chars()), 25)) {
+    grows(LINEAR, 208, 52_000, "tasks", |trial| {
+        let tasks = Vec::from_iter(('A'..='Z').flat_map(|task| vec![task; trial.size / 26]));
+        let slots = trial.time("equally many of each type, with a cooldown of 25", || {
+            schedule(&tasks, 25)
+        });
+        if let Some(problem) = problem(&String::from_iter(tasks), 25, &slots) {
             panic!("{problem}");
         }
     });

@@ -1,5 +1,6 @@
 use super::justify;
 use counted::allocations;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{expect, large, same_items};
 use seeded::cases;
 
@@ -121,17 +122,23 @@ fn allocates_in_proportion_to_output() {
 
 #[test]
 fn takes_linear_time_for_wide_lines() {
-    large("60,000 words of three letters at a width of 60,000", || {
-        let words = vec!["abc"; 60_000];
-        let (lines, did) = allocations(|| justify(&words, 60_000));
-        let limit = 50 * 60_000 * 4;
+    grows(LINEAR, 400, 60_000, "words", |trial| {
+        let per_line = trial.size / 4;
+        let width = 4 * per_line;
+        let words = vec!["abc"; 4 * per_line];
+        let (lines, did) = trial.time("words of three letters that fill four lines", || {
+            allocations(|| justify(&words, width))
+        });
+
+        let limit = 50 * 4 * width as u64;
         assert!(
             did.bytes <= limit,
             "expected at most {limit} bytes allocated, got {}",
             did.bytes
         );
-        let mut expected = vec![format!("abc {}", " abc".repeat(14_999)); 3];
-        expected.push("abc ".repeat(15_000));
+
+        let mut expected = vec![format!("abc {}", " abc".repeat(per_line - 1)); 3];
+        expected.push("abc ".repeat(per_line));
         let characters = |lines: Vec<String>| Vec::from_iter(lines.join("\n").chars());
         same_items(
             &characters(lines.unwrap_or_default()),

@@ -24,8 +24,8 @@
 //! ```
 //!
 //! How it's tested: the tests cover examples; 1,500 random paragraphs, checked against a simple
-//! model; and the bytes allocated for up to 60,000 words at widths of 80 and 60,000, with a
-//! two-second CPU time limit.
+//! model; the bytes allocated for up to 60,000 words; and how the time grows as the lines get
+//! wider.
 
 /// Breaks `words` into justified lines of `width` characters, or returns `None` if a word is
 /// empty or too long.

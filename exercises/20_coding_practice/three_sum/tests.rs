@@ -1,11 +1,11 @@
 use super::three_sum;
-use counted::problem::{expect, large, same_items};
+use counted::growth::{QUADRATIC, grows};
+use counted::problem::{expect, same_items};
 use seeded::cases;
 use std::collections::BTreeSet;
 
-/// Calls `three_sum` and sorts the result, because any order is accepted.
-fn sorted_triplets(nums: &[i32]) -> Vec<[i32; 3]> {
-    let mut triplets = three_sum(nums);
+/// Sorts a result, because any order is accepted.
+fn sorted(mut triplets: Vec<[i32; 3]>) -> Vec<[i32; 3]> {
     for triplet in &mut triplets {
         triplet.sort_unstable();
     }
@@ -29,7 +29,7 @@ fn check(nums: &[i32]) {
     expect(
         format_args!("three_sum({nums:?})"),
         Vec::from_iter(expected),
-        || sorted_triplets(nums),
+        || sorted(three_sum(nums)),
     );
 }
 
@@ -38,7 +38,7 @@ fn solves_the_example() {
     expect(
         format_args!("three_sum([3, -2, 5, -2, 4, -1, -3])"),
         vec![[-3, -2, 5], [-3, -1, 4], [-2, -2, 4], [-2, -1, 3]],
-        || sorted_triplets(&[3, -2, 5, -2, 4, -1, -3]),
+        || sorted(three_sum(&[3, -2, 5, -2, 4, -1, -3])),
     );
 }
 
@@ -85,30 +85,36 @@ fn random_lists_match_brute_force() {
 
 #[test]
 fn does_not_try_every_triplet() {
-    large("the odd numbers from -899 to 899, and 1,796", || {
-        let nums: Vec<i32> = (-899..=899).step_by(2).chain([1_796]).collect();
-        same_items(&sorted_triplets(&nums), &[[-899, -897, 1_796]]);
-    });
-    large("900 zeros", || {
-        same_items(&sorted_triplets(&[0; 900]), &[[0, 0, 0]])
+    grows(QUADRATIC, 20, 1_200, "numbers", |trial| {
+        let max = trial.size as i32 | 1;
+        let nums = Vec::from_iter((-max..=max).step_by(2).chain([2 * max - 2]));
+        let got = trial.time("odd numbers and one even number", || three_sum(&nums));
+        same_items(&sorted(got), &[[-max, 2 - max, 2 * max - 2]]);
+
+        let zeros = vec![0; trial.size];
+        let got = trial.time("only zeros", || three_sum(&zeros));
+        same_items(&sorted(got), &[[0, 0, 0]]);
     });
 }
 
 #[test]
 fn handles_many_triplets() {
-    large("the numbers from 300 down to -300", || {
+    grows(QUADRATIC, 20, 600, "numbers", |trial| {
+        let max = trial.size as i32 / 2;
         let mut expected = Vec::new();
-        for a in -300..0 {
-            for b in a + 1..=300 {
+        for a in -max..0 {
+            for b in a + 1..=max {
                 let c = -a - b;
-                if b < c && c <= 300 {
+                if b < c && c <= max {
                     expected.push([a, b, c]);
                 }
             }
         }
-        same_items(
-            &sorted_triplets(&Vec::from_iter((-300..=300).rev())),
-            &expected,
-        );
+
+        let nums = Vec::from_iter((-max..=max).rev());
+        let got = trial.time("consecutive numbers around 0, descending", || {
+            three_sum(&nums)
+        });
+        same_items(&sorted(got), &expected);
     });
 }

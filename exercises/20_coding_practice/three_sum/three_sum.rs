@@ -14,7 +14,7 @@
 //! `[[-3, -2, 5], [-3, -1, 4], [-2, -2, 4], [-2, -1, 3]]`.
 //!
 //! How it's tested: the tests cover examples; 1,000 random lists, checked against all triplets; and
-//! lists of about 600 to 900 numbers, with a two-second CPU time limit.
+//! how the time grows from 20 numbers to about a thousand.
 
 /// Returns the distinct triplets that add up to 0.
 pub fn three_sum(nums: &[i32]) -> Vec<[i32; 3]> {

@@ -1,6 +1,7 @@
 use super::TimeMap;
+use counted::growth::{LOG_N_PER_CALL, grows};
+use counted::problem::{equal, expect, run};
 
-use counted::problem::{equal, expect, large, run};
 use seeded::cases;
 
 /// Checks every key at each of these times, after every write.
@@ -92,25 +93,26 @@ fn random_calls_match_model() {
 
 #[test]
 fn reads_are_fast() {
-    large("60,000 versions of one key, and a read after each", || {
-        let values: Vec<String> = (0..60_000).map(|i| i.to_string()).collect();
+    grows(LOG_N_PER_CALL, 256, 60_000, "versions", |trial| {
+        let values: Vec<String> = (0..trial.size).map(|i| i.to_string()).collect();
         let mut map = TimeMap::new();
-        for (value, i) in values.iter().zip(0..) {
-            map.set("key", value, 2 * i);
-        }
-        for (value, i) in values.iter().zip(0..) {
-            equal(map.get("key", 2 * i + 1), Some(value.as_str()));
-        }
+        trial.time("write every version of one key, and then read each", || {
+            for (value, i) in values.iter().zip(0..) {
+                map.set("key", value, 2 * i);
+            }
+            for (value, i) in values.iter().zip(0..) {
+                equal(map.get("key", 2 * i + 1), Some(value.as_str()));
+            }
+        });
     });
 }
 
 #[test]
 fn handles_many_keys() {
-    large(
-        "30,000 keys, with reads that find a value and reads that don't",
-        || {
-            let keys: Vec<String> = (0..30_000).map(|i| format!("key{i:05}")).collect();
-            let mut map = TimeMap::new();
+    grows(LOG_N_PER_CALL, 256, 30_000, "keys", |trial| {
+        let keys: Vec<String> = (0..trial.size).map(|i| format!("key{i:05}")).collect();
+        let mut map = TimeMap::new();
+        trial.time("reads that find a value and reads that don't", || {
             for key in &keys {
                 map.set(key, key, 10);
             }
@@ -119,21 +121,23 @@ fn handles_many_keys() {
                 equal(map.get(key, 9), None);
                 equal(map.get("missing", 10), None);
             }
-        },
-    );
+        });
+    });
 }
 
 #[test]
 fn handles_many_writes_at_one_timestamp() {
-    large(
-        "40,000 writes to one key at time 5, and a read after each",
-        || {
-            let mut map = TimeMap::new();
-            for i in 0..40_000 {
-                let value = i.to_string();
-                map.set("key", &value, 5);
-                equal(map.get("key", 5), Some(value.as_str()));
-            }
-        },
-    );
+    grows(LOG_N_PER_CALL, 256, 40_000, "writes", |trial| {
+        let mut map = TimeMap::new();
+        trial.time(
+            "one key and one timestamp, with a read after each write",
+            || {
+                for i in 0..trial.size {
+                    let value = i.to_string();
+                    map.set("key", &value, 5);
+                    equal(map.get("key", 5), Some(value.as_str()));
+                }
+            },
+        );
+    });
 }

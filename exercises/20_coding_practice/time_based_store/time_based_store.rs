@@ -13,8 +13,7 @@
 //! for time 9, `"fast"` for times 10 to 19, and `"safe"` from time 20 on.
 //!
 //! How it's tested: the tests cover examples; random sequences of calls, checked against a list of
-//! all writes; and stores with up to 60,000 versions of one key or 30,000 keys, with a two-second
-//! CPU time limit.
+//! all writes; and how the time per call grows, up to 60,000 versions of one key or 30,000 keys.
 
 /// A key-value store that can return past values.
 #[derive(Debug, Default)]

@@ -1,7 +1,8 @@
 use super::top_k_frequent;
+use counted::growth::{N_LOG_N, grows};
+use counted::problem::{equal, same_items};
 use counted::{big_stack, ends};
 use seeded::cases;
-use std::fmt::Debug;
 
 /// Runs a test with a CPU time limit and a large stack, and reports `what` if it fails.
 fn limited(what: &str, test: impl FnOnce() + Send + 'static) {
@@ -10,24 +11,6 @@ fn limited(what: &str, test: impl FnOnce() + Send + 'static) {
         doing.note(|| what.clone());
         big_stack(test);
     });
-}
-
-#[track_caller]
-fn equal<T: PartialEq + Debug>(got: T, expected: T) {
-    assert!(got == expected, "expected {expected:?}, got {got:?}");
-}
-
-/// Compares two long lists and reports only the first difference.
-#[track_caller]
-fn same_items<T: PartialEq + Debug>(got: &[T], expected: &[T]) {
-    for (i, (got, expected)) in got.iter().zip(expected).enumerate() {
-        assert!(
-            got == expected,
-            "at index {i}: expected {expected:?}, got {got:?}"
-        );
-    }
-    let (got, expected) = (got.len(), expected.len());
-    assert!(got == expected, "expected {expected} elements, got {got}");
 }
 
 fn sorted(mut values: Vec<i32>) -> Vec<i32> {
@@ -91,14 +74,12 @@ fn handles_random_lists() {
 
 #[test]
 fn handles_many_distinct_values() {
-    for k in [3, 50_000] {
-        limited(
-            &format!("150,000 values in which the {k} smallest occur twice"),
-            move || {
-                let values = Vec::from_iter((0..150_000 - k).chain(0..k));
-                let got = sorted(top_k_frequent(&values, k as usize));
-                same_items(&got, &Vec::from_iter(0..k));
-            },
-        );
-    }
+    grows(N_LOG_N, 256, 64_000, "values", |trial| {
+        for (input, k) in [("k = 3", 3), ("k = n / 3", trial.size / 3)] {
+            let values = Vec::from_iter((0..trial.size - k).chain(0..k).map(|value| value as i32));
+            let input = format!("the k smallest values occur twice, and {input}");
+            let got = trial.time(&input, || top_k_frequent(&values, k));
+            same_items(&sorted(got), &Vec::from_iter(0..k as i32));
+        }
+    });
 }

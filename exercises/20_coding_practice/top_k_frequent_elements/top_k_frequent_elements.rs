@@ -12,8 +12,8 @@
 //!
 //! Before you start: do you need all the values in order of frequency to find the top k?
 //!
-//! How it's tested: the tests cover examples; random lists; and 150,000 values, with both a small
-//! and a large `k`, under a two-second CPU time limit. Your result is sorted before it is compared.
+//! How it's tested: the tests cover examples; random lists; and how the time grows, with both a
+//! small and a large `k`. Your result is sorted before it is compared.
 
 /// Returns the `k` most frequent values.
 pub fn top_k_frequent(values: &[i32], k: usize) -> Vec<i32> {

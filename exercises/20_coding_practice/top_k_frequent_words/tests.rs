@@ -1,4 +1,5 @@
 use super::top_k_frequent;
+use counted::growth::{N_LOG_N, grows};
 use counted::problem::{expect, large, same_items};
 use seeded::cases;
 use std::cmp::Reverse;
@@ -74,33 +75,30 @@ fn handles_large_counts() {
 
 #[test]
 fn handles_many_distinct_words() {
-    large("w0 to w49999, twice each, and one more w777", || {
-        let distinct: Vec<String> = (0..50_000).map(|i| format!("w{i}")).collect();
-        let words: Vec<&str> = distinct
-            .iter()
-            .chain(&distinct)
-            .map(String::as_str)
-            .chain(["w777"])
-            .collect();
-        same_items(
-            &top_k_frequent(&words, 4),
-            &[("w777", 3), ("w0", 2), ("w1", 2), ("w10", 2)],
-        );
+    grows(N_LOG_N, 500, 100_000, "words", |trial| {
+        let distinct: Vec<String> = (0..trial.size / 2).map(|i| format!("w{i}")).collect();
+        let twice = distinct.iter().chain(&distinct).map(String::as_str);
+        let words: Vec<&str> = twice.chain(["w7"]).collect();
+
+        let got = trial.time("w0, w1 and so on, twice each, and one more w7", || {
+            top_k_frequent(&words, 4)
+        });
+        same_items(&got, &[("w7", 3), ("w0", 2), ("w1", 2), ("w10", 2)]);
     });
 }
 
 #[test]
 fn handles_large_k() {
-    large(
-        "30,000 distinct words in descending order, k = 25,000",
-        || {
-            let distinct: Vec<String> = (0..30_000).map(|i| format!("w{i:05}")).collect();
-            let words: Vec<&str> = distinct.iter().rev().map(String::as_str).collect();
-            let expected: Vec<_> = distinct[..25_000]
-                .iter()
-                .map(|word| (word.as_str(), 1))
-                .collect();
-            same_items(&top_k_frequent(&words, 25_000), &expected);
-        },
-    );
+    grows(N_LOG_N, 50, 30_000, "words", |trial| {
+        let distinct: Vec<String> = (0..trial.size).map(|i| format!("w{i:05}")).collect();
+        let words: Vec<&str> = distinct.iter().rev().map(String::as_str).collect();
+        let k = trial.size * 5 / 6;
+
+        let got = trial.time(
+            "distinct words in descending order, with k close to n",
+            || top_k_frequent(&words, k),
+        );
+        let expected = distinct[..k].iter().map(|word| (word.as_str(), 1));
+        same_items(&got, &Vec::from_iter(expected));
+    });
 }

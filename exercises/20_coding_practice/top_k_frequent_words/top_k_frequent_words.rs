@@ -14,7 +14,7 @@
 //! `[("rye", 2), ("fig", 1)]`.
 //!
 //! How it's tested: the tests cover examples; random lists, checked against a brute-force solution;
-//! and up to 100,000 words, with both a small and a large `k`, under a two-second CPU time limit.
+//! and how the time grows, with both a small and a large `k`.
 
 /// Returns the `k` most frequent words and their counts.
 pub fn top_k_frequent<'a>(words: &[&'a str], k: usize) -> Vec<(&'a str, usize)> {

@@ -1,5 +1,6 @@
 use super::best_with_rest;
 use counted::big_stack;
+use counted::growth::{LINEAR, grows};
 use counted::problem::{equal, expect, large};
 use seeded::cases;
 
@@ -45,9 +46,13 @@ fn short_lists_match_brute_force() {
 
 #[test]
 fn takes_linear_time() {
-    limited("30,000 days of 0, 1, 2, 0, 1, 2, ...", || {
-        let prices: Vec<u32> = (0..30_000).map(|day| day % 3).collect();
-        equal(best_with_rest(&prices), 10_001);
+    grows(LINEAR, 240, 30_000, "days", |trial| {
+        let cycles = trial.size / 3;
+        let prices = [0, 1, 2].repeat(cycles);
+        let got = trial.time("prices of 0, 1, 2, 0, 1, 2, ...", || {
+            best_with_rest(&prices)
+        });
+        equal(got, cycles as u64 + 1);
     });
     limited("2,000 days of prices rising by 1", || {
         equal(best_with_rest(&Vec::from_iter(0..2_000_u32)), 1_999)

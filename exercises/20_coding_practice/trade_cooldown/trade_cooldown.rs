@@ -15,8 +15,8 @@
 //! Before you start: which states can the trader be in at the end of a day?
 //!
 //! How it's tested: the tests cover examples; all lists of up to five days with four possible
-//! prices, and longer random lists, checked against all possible strategies; and 30,000 days, with
-//! a two-second CPU time limit.
+//! prices, and longer random lists, checked against all possible strategies; and how the time
+//! grows, up to 30,000 days.
 
 /// Returns the maximum profit with a one-day cooldown after each sale.
 pub fn best_with_rest(prices: &[u32]) -> u64 {

@@ -1,5 +1,6 @@
 use super::{Tree, TreeNode, diameter};
-use counted::{big_stack, ends, expect};
+use counted::expect;
+use counted::growth::{LINEAR, grows};
 use std::collections::VecDeque;
 
 #[test]
@@ -82,31 +83,32 @@ fn all_small_shapes_match_bfs() {
 
 #[test]
 fn no_height_is_computed_twice() {
-    ends(|doing| {
-        for (side, other) in [
-            ("left", "nothing"),
-            ("right", "nothing"),
-            ("left", "a leaf at each"),
-            ("right", "a leaf at each"),
+    grows(LINEAR, 500, 64_000, "levels", |trial| {
+        for (side, has_leaves) in [
+            ("left", false),
+            ("right", false),
+            ("left", true),
+            ("right", true),
         ] {
-            let what =
-                format!("a path of 200,000 nodes to the {side}, and {other} on the other side");
-            doing.note(|| what.clone());
-            big_stack(|| {
-                let teeth = other != "nothing";
-                let mut tree = leaf(0);
-                for i in 1..200_000 {
-                    let tooth = if teeth { leaf(i) } else { None };
-                    tree = if side == "left" {
-                        node(i, tree, tooth)
-                    } else {
-                        node(i, tooth, tree)
-                    };
-                }
-                // The root's leaf is one edge farther from the end than the root is.
-                let longest = if teeth { 200_000 } else { 199_999 };
-                expect!(diameter(&tree), longest, "{what}");
-            });
+            let mut tree = leaf(0);
+            for i in 1..trial.size as u32 {
+                let other = if has_leaves { leaf(i) } else { None };
+                tree = if side == "left" {
+                    node(i, tree, other)
+                } else {
+                    node(i, other, tree)
+                };
+            }
+
+            let leaves = if has_leaves {
+                "a leaf at each node"
+            } else {
+                "no branches"
+            };
+            let input = format!("a path to the {side}, with {leaves}");
+            let got = trial.time(&input, || diameter(&tree));
+            // The root's leaf is one edge farther from the end than the root is.
+            expect!(got, trial.size - 1 + usize::from(has_leaves), "{input}");
         }
     });
 }

@@ -13,10 +13,9 @@
 //! this notation, `a(b, c)` is a node with its two subtrees, and `-` is an empty subtree.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as all 2,056 tree shapes of up
-//! to eight nodes, checked against a breadth-first search from every node. Paths of 200,000 nodes,
-//! with and without a leaf attached to each node, must finish within two seconds (one traversal
-//! takes milliseconds, while recomputing the height at each node takes minutes). The stack is 256
-//! MiB, so recursion is fine.
+//! to eight nodes, checked against a breadth-first search from every node. On paths with and
+//! without a leaf attached to each node, the time for 64,000 levels is compared with the time for a
+//! few hundred. The stack is 256 MiB, so recursion is fine.
 
 /// A binary tree. `None` is the empty tree.
 pub type Tree<T> = Option<Box<TreeNode<T>>>;

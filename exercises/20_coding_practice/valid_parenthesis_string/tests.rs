@@ -1,5 +1,6 @@
 use super::can_balance;
-use counted::problem::{equal, expect, large};
+use counted::growth::{LINEAR, grows};
+use counted::problem::{equal, expect};
 
 /// Returns all strings of up to `max_len` of these characters, shortest first.
 fn strings(max_len: u32, alphabet: &str) -> Vec<String> {
@@ -82,25 +83,25 @@ fn short_strings_match_brute_force() {
 
 #[test]
 fn uses_linear_time() {
-    large("\"(**\" repeated 100,000 times", || {
-        equal(can_balance(&"(**".repeat(100_000)), true)
-    });
-    large("300,000 wildcards and then \"(\"", || {
-        equal(can_balance(&("*".repeat(300_000) + "(")), false)
+    grows(LINEAR, 1_000, 128_000, "characters", |trial| {
+        let text = "(**".repeat(trial.size / 3);
+        equal(trial.time("(** repeated", || can_balance(&text)), true);
+
+        let text = "*".repeat(trial.size) + "(";
+        equal(
+            trial.time("wildcards, and then one (", || can_balance(&text)),
+            false,
+        );
     });
 }
 
 #[test]
 fn uses_linear_time_for_deep_nesting() {
-    for (first, second) in [("(", ")"), ("(", "*"), ("*", ")")] {
-        large(
-            &format!("150,000 times {first:?}, then 150,000 times {second:?}"),
-            move || {
-                equal(
-                    can_balance(&(first.repeat(150_000) + &second.repeat(150_000))),
-                    true,
-                )
-            },
-        );
-    }
+    grows(LINEAR, 1_000, 128_000, "characters", |trial| {
+        for (first, second) in [("(", ")"), ("(", "*"), ("*", ")")] {
+            let text = first.repeat(trial.size / 2) + &second.repeat(trial.size / 2);
+            let input = format!("{first:?} in the first half, and {second:?} in the second");
+            equal(trial.time(&input, || can_balance(&text)), true);
+        }
+    });
 }

@@ -14,7 +14,7 @@
 //! Example: `"((*)"` and `"*)*"` can be balanced, but `"*("` can't.
 //!
 //! How it's tested: the tests cover examples; all strings of up to seven characters, checked by
-//! trying every choice; and strings of 300,000 characters, with a two-second CPU time limit.
+//! trying every choice; and how the time grows, up to 128,000 characters.
 
 /// Returns whether some choice for the wildcards makes the parentheses balanced.
 pub fn can_balance(text: &str) -> bool {

@@ -1,5 +1,7 @@
 use super::compare_versions;
 use counted::expect;
+use counted::growth::{LINEAR, grows};
+use counted::problem::equal;
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 #[track_caller]
@@ -130,17 +132,16 @@ fn random_versions_match_reference() {
 
 #[test]
 fn runs_in_linear_time() {
-    counted::ends(|doing| {
-        doing.note(|| "100,000 numbers".into());
-        let a = "0.".repeat(99_999) + "1";
-        expect!(
-            compare_versions(&a, "0"),
-            Some(Greater),
-            "99,999 zero components followed by a 1, compared with 0"
-        );
-    });
-    counted::ends(|doing| {
-        doing.note(|| "a 1 followed by 99,999 zero components".into());
-        check(&format!("1{}", ".0".repeat(99_999)), "1", Some(Equal));
+    grows(LINEAR, 500, 100_000, "components", |trial| {
+        let long = "0.".repeat(trial.size - 1) + "1";
+        let got = trial.time("0.0.0 and so on with a final 1, compared with 0", || {
+            compare_versions(&long, "0")
+        });
+        equal(got, Some(Greater));
+
+        let long = format!("1{}", ".0".repeat(trial.size - 1));
+        trial.time("1.0.0 and so on, compared with 1", || {
+            check(&long, "1", Some(Equal))
+        });
     });
 }

@@ -18,8 +18,8 @@
 //! `x.cmp(&y)` returns one of them.
 //!
 //! How it's tested: the tests cover examples for each rule, as well as 3,000 random versions
-//! checked against a reference that pads all components to the same width. Versions with 100,000
-//! components must take less than two seconds of CPU time.
+//! checked against a reference that pads all components to the same width. The time for 100,000
+//! components is compared with the time for a few hundred.
 
 use std::cmp::Ordering;
 

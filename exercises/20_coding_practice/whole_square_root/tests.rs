@@ -1,4 +1,5 @@
 use super::whole_root;
+use counted::growth::{Complexity, grows};
 use counted::{ends, expect};
 
 #[track_caller]
@@ -53,12 +54,19 @@ fn small_numbers_match_linear_search() {
 #[test]
 fn large_numbers_are_exact_and_fast() {
     ends(|doing| {
-        doing.note(|| "60,000 numbers close to 2^31".into());
+        doing.note(|| "numbers close to 2^31".into());
         for root in [32_767, 32_768, 46_339, 46_340] {
             (root * root - 1..=root * root + 1).for_each(check);
         }
-        for i in 0..60_000 {
-            check((1 << 31) - 1 - 1_000 * i);
+        for i in 0..100 {
+            check((1 << 31) - 1 - 600_007 * i);
         }
+    });
+
+    let rule = Complexity::new("O(log x)", f64::log2);
+    grows(rule, 100, (1 << 31) - 1, "tiles", |trial| {
+        trial.time("10,000 calls with that number", || {
+            (0..10_000).for_each(|_| check(trial.size as u64));
+        });
     });
 }

@@ -12,8 +12,9 @@
 //! The standard library's `x.isqrt()` passes the tests, and it's what you would use at work. But
 //! interviewers ask for the loop, so write it yourself.
 //!
-//! How it's tested: the numbers up to 100,000 are checked against a linear search. Large perfect
-//! squares, their neighbors and 60,000 large numbers must be done within two seconds of CPU time.
+//! How it's tested: the numbers up to 100,000 are checked against a linear search. The tests also
+//! cover large perfect squares and their neighbors, and compare the time for the largest `x` with
+//! the time for a small one.
 
 /// Returns the integer square root: the largest `r` such that `r * r <= x`.
 pub fn whole_root(x: u64) -> u64 {

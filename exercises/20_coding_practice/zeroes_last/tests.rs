@@ -1,4 +1,6 @@
 use super::zeroes_last;
+use counted::growth::{LINEAR, grows};
+use counted::problem::same_items;
 use counted::{Probe, allocations, at_most, counts, expect, expect_at_most};
 
 #[global_allocator]
@@ -116,6 +118,20 @@ fn makes_at_most_three_comparisons_per_item() {
 
 #[test]
 fn handles_a_million_numbers_without_allocating() {
+    grows(LINEAR, 1_000, 128_000, "numbers", |trial| {
+        let half = trial.size / 2;
+        let expected = [vec![1_u64; half], vec![0; half]].concat();
+        for (input, xs) in [
+            (
+                "the first half is zero",
+                [vec![0; half], vec![1; half]].concat(),
+            ),
+            ("every other one is zero", [0, 1].repeat(half)),
+        ] {
+            same_items(&trial.time(input, || rearranged(xs)), &expected);
+        }
+    });
+
     counted::ends(|doing| {
         doing.note(|| "a million numbers, the first half zero".into());
         let mut xs: Vec<u64> = (0..1_000_000)
@@ -137,15 +153,7 @@ fn handles_a_million_numbers_without_allocating() {
             );
         }
     });
-    counted::ends(|doing| {
-        doing.note(|| "a million numbers, every other one zero".into());
-        let xs = [0_u64, 1].repeat(500_000);
-        expect!(
-            rearranged(xs).iter().position(|x| *x == 0),
-            Some(500_000),
-            "a million numbers, every other one zero: the index of the first zero afterward"
-        );
-    });
+
     expect_at_most!(
         allocations(|| zeroes_last(&mut [1_u8, 0, 2])).1.calls,
         0,

@@ -14,9 +14,8 @@
 //!
 //! How it's tested: the tests cover examples for each rule, as well as all 9,841 slices of up to
 //! eight elements drawn from 0, 1 and 2, checked against a reference that uses two lists.
-//! Comparisons are counted for 10,000 elements. A million numbers whose first half is zero must
-//! finish within two seconds, with allocations counted (a single pass takes milliseconds, while
-//! shifting the rest for each zero takes minutes).
+//! Comparisons are counted for 10,000 elements. The tests also measure how the time grows, and
+//! count the allocations for a million numbers.
 
 /// Moves all elements that equal the default to the end, preserving the order of the others.
 pub fn zeroes_last<T: Copy + Default + PartialEq + std::fmt::Debug>(xs: &mut [T]) {

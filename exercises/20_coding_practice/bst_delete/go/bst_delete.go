@@ -12,7 +12,8 @@
 // Trees are shown in level order, with `nil` for a missing child.
 //
 // How it's tested: the tests check the keys of the result in order, for examples and random trees.
-// Deleting 10,000 keys from a balanced tree of 160,000 nodes must take less than a second of CPU time.
+// The time per deletion from a balanced tree of 128,000 nodes is compared with that in a small
+// tree.
 
 package bstdelete
 

@@ -50,15 +50,19 @@ var deleteAll = problem.Func("deleteNode on %s, once for each key of %s", func(r
 })
 
 func TestLargeTreeIsFastEnough(t *testing.T) {
-	keys := problem.Range(-80_000, 80_000)
-	order := problem.Shuffled(problem.Rand(), keys)
-	deleteAll.Large(t, problem.BalancedTree(keys), order[:10_000]).
-		Satisfies("a valid BST with the other keys", hasKeys(problem.Sorted(order[10_000:])))
+	for rng, size := range problem.Growth(t, problem.LogNPerCall, 1_000, 128_000, "nodes") {
+		keys := problem.Range(-size/2, size/2)
+		order := problem.Shuffled(rng, keys)
+		deleteAll.Large(t, problem.BalancedTree(keys), order[:size/16]).
+			Satisfies("a valid BST with the other keys", hasKeys(problem.Sorted(order[size/16:])))
+	}
 }
 
 func TestMissingKeysAreFastEnough(t *testing.T) {
-	order := problem.Shuffled(problem.Rand(), problem.Range(-85_000, 85_000))
-	missing := order[:10_000]
-	keys := problem.Sorted(order[10_000:])
-	deleteAll.Large(t, problem.BalancedTree(keys), missing).Satisfies("a valid BST with the same keys", hasKeys(keys))
+	for rng, size := range problem.Growth(t, problem.LogNPerCall, 1_000, 128_000, "nodes") {
+		order := problem.Shuffled(rng, problem.Range(-size/2, size/2+size/16))
+		missing := order[:size/16]
+		keys := problem.Sorted(order[size/16:])
+		deleteAll.Large(t, problem.BalancedTree(keys), missing).Satisfies("a valid BST with the same keys", hasKeys(keys))
+	}
 }

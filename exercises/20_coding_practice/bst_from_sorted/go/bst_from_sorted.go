@@ -11,8 +11,8 @@
 // Example: `[1, 2, 3, 4, 5]` can become `[3, 2, 5, 1, nil, 4]` (in level order, with `nil` for a
 // missing child).
 //
-// How it's tested: the order and the balance are checked for slices of up to 40 values. A slice of
-// 200,000 values must take less than a second of CPU time.
+// How it's tested: the order and the balance are checked for slices of up to 40 values. The time
+// for 128,000 values is compared with the time for a short slice.
 
 package bst
 

@@ -38,6 +38,8 @@ func TestEverySubtreeIsBalanced(t *testing.T) {
 }
 
 func TestLongSliceIsFastEnough(t *testing.T) {
-	nums := problem.Range(-100_000, 100_000)
-	sortedArrayToBST.Large(t, nums).Satisfies(balancedBST(nums))
+	for _, size := range problem.Growth(t, problem.NLogN, 1_000, 128_000, "values") {
+		nums := problem.Range(-size/2, size/2)
+		sortedArrayToBST.Large(t, nums).Satisfies(balancedBST(nums))
+	}
 }

@@ -13,8 +13,8 @@
 // Trees are shown in level order, with `nil` for a missing child.
 //
 // How it's tested: sequences of calls are compared with a model. To return the first 10 keys of a
-// balanced tree of 80,000 nodes, you may allocate 128 KiB. Iterating over a tree that is 80,000 levels
-// deep must take less than a second of CPU time.
+// balanced tree of 80,000 nodes, you may allocate 128 KiB. The time per call in a tree that is
+// 64,000 levels deep is compared with that in a shallow one.
 
 package iterator
 

@@ -47,7 +47,9 @@ func TestDoesNotCollectAllTheKeys(t *testing.T) {
 }
 
 func TestDeepTreeIsFastEnough(t *testing.T) {
-	keys := problem.Range(0, 80_000)
-	problem.LargeSequence(t, "iterating over a path of 80,000 nodes that goes left", iterate(problem.PathTree(problem.Reversed(keys), "L"), 1))
-	problem.LargeSequence(t, "iterating over a path of 80,000 nodes that goes right", iterate(problem.PathTree(keys, "R"), 1))
+	for _, size := range problem.Growth(t, problem.ConstantPerCall, 500, 64_000, "nodes") {
+		keys := problem.Range(0, size)
+		problem.LargeSequence(t, "iterating over a path that goes left", iterate(problem.PathTree(problem.Reversed(keys), "L"), 1))
+		problem.LargeSequence(t, "iterating over a path that goes right", iterate(problem.PathTree(keys, "R"), 1))
+	}
 }

@@ -7,13 +7,14 @@
 //    0.
 // 2. The tree has 1 to 100,000 distinct values. Values and bounds are between 1 and 100,000, and
 //    `low <= high`.
-// 3. Don't visit subtrees that can't contain values in the range.
+// 3. Don't visit subtrees that can't contain values in the range. A narrow range in a balanced tree
+//    then takes O(log n) time.
 //
 // Example: in `[4, 2, 6, 1, 3, nil, 7]` (in level order, with `nil` for a missing child), the sum from
 // 3 to 6 is 3 + 4 + 6 = 13.
 //
-// How it's tested: examples and random trees are checked by filtering all values. In a balanced tree
-// of 100,000 nodes, 20,000 calls that each sum ten values must take less than a second of CPU time.
+// How it's tested: examples and random trees are checked by filtering all values. The time to sum a
+// few values in a balanced tree of 100,000 nodes is compared with the time in a small tree.
 
 package rangesum
 

@@ -34,16 +34,21 @@ func TestLargestSum(t *testing.T) {
 }
 
 func TestSkipsSubtreesThatAreOutOfRange(t *testing.T) {
-	root := problem.BalancedTree(problem.Range(1, 100_001))
-	for _, low := range []int{1, 49_996, 99_991} {
-		rangeSumBST.Large(t, root, low, low+9).Times(20_000).Returns(10*low + 45)
+	for _, size := range problem.Growth(t, problem.LogN, 800, 100_000, "nodes") {
+		root := problem.BalancedTree(problem.Range(1, size+1))
+		for _, low := range []int{1, size/2 - 4, size - 9} {
+			rangeSumBST.Large(t, root, low, low+9).Times(5_000).Returns(10*low + 45)
+		}
 	}
 }
 
 func TestSkipsSubtreesIfTheBoundsAreNotInTheTree(t *testing.T) {
-	root := problem.BalancedTree(problem.Slice(49_999, func(i int) int { return 2*i + 2 }))
-	rangeSumBST.Large(t, root, 33_331, 33_335).Times(20_000).Returns(33_332 + 33_334)
-	for _, missing := range []int{1, 66_667, 100_000} {
-		rangeSumBST.Large(t, root, missing, missing).Times(20_000).Returns(0)
+	for _, size := range problem.Growth(t, problem.LogN, 400, 48_000, "nodes") {
+		root := problem.BalancedTree(problem.Slice(size, func(i int) int { return 2*i + 2 }))
+		key := size / 3 * 2
+		rangeSumBST.Large(t, root, key-1, key+3).Times(5_000).Returns(2*key + 2)
+		for _, missing := range []int{1, 2*key + 1, 2*size + 2} {
+			rangeSumBST.Large(t, root, missing, missing).Times(5_000).Returns(0)
+		}
 	}
 }

@@ -13,8 +13,8 @@
 // Example: the tests show the neighbors of each node in turn, so `[[2, 3], [1], [1]]` is a graph in
 // which node 1 is connected to nodes 2 and 3. You are given node 1.
 //
-// How it's tested: the tests check your copies of examples and random graphs. A graph of 150,000 nodes
-// must take less than a second of CPU time.
+// How it's tested: the tests check your copies of examples and random graphs. The time for a graph
+// of 128,000 nodes is compared with the time for a small one.
 
 package clone
 

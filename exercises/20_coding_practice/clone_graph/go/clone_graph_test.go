@@ -35,11 +35,12 @@ func TestCopiesRandomGraphs(t *testing.T) {
 }
 
 func TestLargeGraphIsFastEnough(t *testing.T) {
-	const n = 150_000
-	ring := problem.Slice(n, func(i int) []int { return problem.Sorted([]int{(i+n-1)%n + 1, (i+1)%n + 1}) })
-	cloneGraph.Large(t, ring).Returns(ring)
-	star := append([][]int{problem.Range(2, n+1)}, problem.Repeat(n-1, []int{1})...)
-	cloneGraph.Large(t, star).Returns(star)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "nodes") {
+		ring := problem.Slice(size, func(i int) []int { return problem.Sorted([]int{(i+size-1)%size + 1, (i+1)%size + 1}) })
+		cloneGraph.Large(t, ring).Returns(ring)
+		star := append([][]int{problem.Range(2, size+1)}, problem.Repeat(size-1, []int{1})...)
+		cloneGraph.Large(t, star).Returns(star)
+	}
 }
 
 // cloneGraph takes and returns sorted adjacency lists.

@@ -52,3 +52,10 @@ func TestLargeAmountIsFastEnough(t *testing.T) {
 	coinChange.Large(t, even, 10_000).Returns(417)
 	coinChange.Large(t, even, 9_999).Returns(-1)
 }
+
+func TestTimeIsProportionalToTheAmount(t *testing.T) {
+	for _, amount := range problem.Growth(t, problem.Linear, 80, 10_000, "cents") {
+		coin := amount/2 + 1
+		coinChange.Large(t, []int{1, coin}, amount).Times(10).Returns(1 + amount - coin)
+	}
+}

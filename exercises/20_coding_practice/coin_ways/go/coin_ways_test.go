@@ -46,3 +46,9 @@ func TestLargeAmountIsFastEnough(t *testing.T) {
 	// Multiples of 3 never add up to 5,000, so only the last coin is of any use.
 	change.Large(t, 5_000, append(problem.Slice(71, func(i int) int { return 3*i + 90 }), 5_000)).Returns(1)
 }
+
+func TestTimeIsProportionalToTheAmount(t *testing.T) {
+	for _, amount := range problem.Growth(t, problem.Linear, 40, 5_000, "cents") {
+		change.Large(t, amount, []int{2, 1}).Times(30).Returns(amount/2 + 1)
+	}
+}

@@ -12,9 +12,9 @@
 // Example: for three courses, `[[0, 1], [1, 2]]` returns `true`. If you add `[2, 0]`, the result is
 // `false`.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. Inputs with
-// 150,000 courses, and a graph with exponentially many paths, must each take less than a second of CPU
-// time.
+// How it's tested: examples and random inputs are checked against a brute-force solution. One graph
+// has exponentially many paths, and the time for 128,000 courses is compared with the time for a
+// small catalog.
 
 package schedule
 

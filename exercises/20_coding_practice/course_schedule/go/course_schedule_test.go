@@ -45,10 +45,12 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 
 func TestLargeCatalogIsFastEnough(t *testing.T) {
 	canFinish.Large(t, 100, problem.Slice(196, func(i int) []int { return []int{i / 2, i/2 + 1 + i%2} })).Returns(true)
-	const n = 150_000
-	canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{i, i + 1} })).Returns(true)
-	canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{i + 1, i} })).Returns(true)
-	canFinish.Large(t, n, problem.Slice(n, func(i int) []int { return []int{i, (i + 1) % n} })).Returns(false)
-	// Almost all the courses are available at once.
-	canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{0, i + 1} })).Returns(true)
+
+	for _, n := range problem.Growth(t, problem.Linear, 1_000, 128_000, "courses") {
+		canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{i, i + 1} })).Returns(true)
+		canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{i + 1, i} })).Returns(true)
+		canFinish.Large(t, n, problem.Slice(n, func(i int) []int { return []int{i, (i + 1) % n} })).Returns(false)
+		// Almost all the courses are available at once.
+		canFinish.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{0, i + 1} })).Returns(true)
+	}
 }

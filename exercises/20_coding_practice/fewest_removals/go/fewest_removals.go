@@ -10,8 +10,8 @@
 //
 // Example: `[[4, 7], [0, 9], [3, 5], [1, 4]]` returns 2, keeping `[1, 4]` and `[4, 7]`.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A slice of
-// 150,000 bookings must take less than a second of CPU time.
+// How it's tested: examples and random inputs are checked against a brute-force solution. The time
+// for 128,000 bookings is compared with the time for a short slice.
 
 package intervals
 

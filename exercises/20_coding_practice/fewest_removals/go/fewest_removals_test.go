@@ -41,6 +41,8 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestManyBookingsAreFastEnough(t *testing.T) {
-	bookings := problem.Slice(150_000, func(i int) []int { return []int{i - 50_002, i - 50_000} })
-	eraseOverlapIntervals.Large(t, problem.Shuffled(problem.Rand(), bookings)).Returns(75_000)
+	for rng, size := range problem.Growth(t, problem.NLogN, 1_000, 128_000, "bookings") {
+		bookings := problem.Slice(size, func(i int) []int { return []int{i - 50_002, i - 50_000} })
+		eraseOverlapIntervals.Large(t, problem.Shuffled(rng, bookings)).Returns(size / 2)
+	}
 }

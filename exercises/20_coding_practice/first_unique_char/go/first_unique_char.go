@@ -8,8 +8,8 @@
 //
 // Example: for `"seasons"`, the result is 1, because `s` occurs three times and `e` only once.
 //
-// How it's tested: examples and random strings are checked against a brute-force solution. A string of
-// 1,000,001 letters must take less than a second of CPU time.
+// How it's tested: examples and random strings are checked against a brute-force solution. The time
+// for 512,000 letters is compared with the time for a short string.
 
 package unique
 

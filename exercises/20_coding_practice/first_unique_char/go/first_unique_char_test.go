@@ -35,6 +35,8 @@ func TestCountsCanBeLarge(t *testing.T) {
 }
 
 func TestLongStringIsFastEnough(t *testing.T) {
-	letters := problem.Slice(1_000_001, func(i int) byte { return 'a' + byte(i/40_000) })
-	firstUniqChar.Large(t, string(letters)).Returns(1_000_000)
+	for _, size := range problem.Growth(t, problem.Linear, 4_000, 512_000, "letters") {
+		letters := problem.Slice(size, func(i int) byte { return 'a' + byte(25*i/(size-1)) })
+		firstUniqChar.Large(t, string(letters)).Returns(size - 1)
+	}
 }

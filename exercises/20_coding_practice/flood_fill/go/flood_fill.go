@@ -13,8 +13,9 @@
 // Example: filling `[[1, 1, 0], [0, 1, 0], [1, 0, 0]]` with the color 7 from row 0 and column 0
 // returns `[[7, 7, 0], [0, 7, 0], [1, 0, 0]]`.
 //
-// How it's tested: examples and random images are checked against repeated passes over the image. An
-// open area and a winding corridor must each take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random images are checked against repeated passes over the image.
+// The tests also measure how the time grows with the size of an open area and of a winding
+// corridor. Recursion is fine.
 
 package fill
 

@@ -1,6 +1,7 @@
 package fill_test
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -55,11 +56,14 @@ func TestMatchesBruteForceOnRandomImages(t *testing.T) {
 }
 
 func TestLargeRegionsAreFastEnough(t *testing.T) {
-	open := func(color int) [][]int { return problem.Repeat(400, problem.Repeat(400, color)) }
-	floodFill.Large(t, open(0), 0, 0, 2).Returns(open(2))
-	maze := func(color int) [][]int {
-		corridor, wall := problem.Repeat(400, color), append(problem.Repeat(399, 1), color)
-		return problem.Repeat(100, corridor, wall, corridor, problem.Reversed(wall))
+	for _, size := range problem.Growth(t, problem.Linear, 1_100, 128_000, "cells") {
+		side := int(math.Sqrt(float64(size))) / 4 * 4
+		open := func(color int) [][]int { return problem.Repeat(side, problem.Repeat(side, color)) }
+		floodFill.Large(t, open(0), 0, 0, 2).Returns(open(2))
+		maze := func(color int) [][]int {
+			corridor, wall := problem.Repeat(side, color), append(problem.Repeat(side-1, 1), color)
+			return problem.Repeat(side/4, corridor, wall, corridor, problem.Reversed(wall))
+		}
+		floodFill.Large(t, maze(0), side-1, 0, 2).Returns(maze(2))
 	}
-	floodFill.Large(t, maze(0), 399, 0, 2).Returns(maze(2))
 }

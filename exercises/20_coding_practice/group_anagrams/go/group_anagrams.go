@@ -10,8 +10,8 @@
 //
 // Example: `groupAnagrams([]string{"stop", "cat", "pots"})` returns `[["stop", "pots"], ["cat"]]`.
 //
-// How it's tested: examples and random slices are checked against a brute-force solution. A slice of
-// 60,000 words must take less than a second of CPU time.
+// How it's tested: examples and random slices are checked against a brute-force solution. The time
+// per word with 48,000 groups is compared with that for a few hundred.
 
 package anagrams
 

@@ -47,16 +47,18 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestManyGroupsAreFastEnough(t *testing.T) {
-	// Each word is a different set of six letters.
-	var words []string
-	for set := uint(0); len(words) < 60_000; set++ {
-		if bits.OnesCount(set) == 6 {
-			var word []byte
-			for rest := set; rest != 0; rest &= rest - 1 {
-				word = append(word, 'a'+byte(bits.TrailingZeros(rest)))
+	for _, size := range problem.Growth(t, problem.Linear, 400, 48_000, "words") {
+		// Each word is a different set of six letters.
+		var words []string
+		for set := uint(0); len(words) < size; set++ {
+			if bits.OnesCount(set) == 6 {
+				var word []byte
+				for rest := set; rest != 0; rest &= rest - 1 {
+					word = append(word, 'a'+byte(bits.TrailingZeros(rest)))
+				}
+				words = append(words, string(word))
 			}
-			words = append(words, string(word))
 		}
+		groupAnagrams.Large(t, words).ReturnsGroups(slices.Collect(slices.Chunk(words, 1)))
 	}
-	groupAnagrams.Large(t, words).ReturnsGroups(slices.Collect(slices.Chunk(words, 1)))
 }

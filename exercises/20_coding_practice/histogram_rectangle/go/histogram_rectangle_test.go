@@ -35,8 +35,12 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestManyBarsAreFastEnough(t *testing.T) {
-	largestRectangleArea.Large(t, problem.Repeat(125_000, 9_999, 10_000)).Returns(9_999 * 250_000)
-	stairs := problem.Slice(250_000, func(i int) int { return i / 25 })
-	largestRectangleArea.Large(t, stairs).Returns(5_000 * 125_000)
-	largestRectangleArea.Large(t, problem.Reversed(stairs)).Returns(5_000 * 125_000)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "bars") {
+		comb := problem.Repeat(size/2, 9_999, 10_000)
+		largestRectangleArea.Large(t, comb).Returns(9_999 * len(comb))
+		stairs := problem.Slice(size, func(i int) int { return i / 13 })
+		area := slices.Max(problem.Slice(size, func(i int) int { return stairs[i] * (size - i) }))
+		largestRectangleArea.Large(t, stairs).Returns(area)
+		largestRectangleArea.Large(t, problem.Reversed(stairs)).Returns(area)
+	}
 }

@@ -11,8 +11,8 @@
 //
 // Example: with `k = 2` and `nums = [5]`, adding 9, 7 and 9 returns 5, 7 and 9.
 //
-// How it's tested: sequences of calls are compared with a model. With a `k` of 300,000, 120,000 calls
-// must take less than a second of CPU time.
+// How it's tested: sequences of calls are compared with a model. The time per call with a `k` of up
+// to 256,000 is compared with that for a small `k`.
 
 package kth
 

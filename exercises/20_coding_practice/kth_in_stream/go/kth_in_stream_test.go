@@ -39,25 +39,29 @@ func TestMatchesTheModelOnRandomStreams(t *testing.T) {
 }
 
 func TestLargeKIsFastEnough(t *testing.T) {
-	nums := problem.Slice(300_000, func(i int) int { return i/15 - 10_000 })
-	values := problem.Ints(problem.Rand(), 120_000, 0, 2_000)
-	problem.LargeSequence(t, "120,000 calls to Add with a k of 300,000", func(s *problem.Steps) {
-		s.Call("Constructor", len(nums), nums)
-		stream := answer.Constructor(len(nums), slices.Clone(nums))
-		for i, value := range values {
-			s.Call("Add", value).Equal(stream.Add(value), nums[i+1])
-		}
-	})
+	for rng, size := range problem.Growth(t, problem.LogNPerCall, 2_000, 256_000, "stored values") {
+		nums := problem.Slice(size, func(i int) int { return i*20_000/size - 10_000 })
+		values := problem.Ints(rng, size*2/5, 0, 2_000)
+		problem.LargeSequence(t, "calls to Add with values that are close to the median", func(s *problem.Steps) {
+			s.Call("Constructor", len(nums), nums)
+			stream := answer.Constructor(len(nums), slices.Clone(nums))
+			for i, value := range values {
+				s.Call("Add", value).Equal(stream.Add(value), nums[i+1])
+			}
+		})
+	}
 }
 
 func TestSmallValuesAreFastEnough(t *testing.T) {
-	nums := problem.Slice(300_000, func(i int) int { return i / 30 })
-	problem.LargeSequence(t, "120,000 calls to Add with a k of 300,000, and values that are too small to count", func(s *problem.Steps) {
-		s.Call("Constructor", len(nums), nums)
-		stream := answer.Constructor(len(nums), slices.Clone(nums))
-		for i := range 120_000 {
-			value := -1 - i%10_000
-			s.Call("Add", value).Equal(stream.Add(value), 0)
-		}
-	})
+	for _, size := range problem.Growth(t, problem.LogNPerCall, 2_000, 256_000, "stored values") {
+		nums := problem.Slice(size, func(i int) int { return i * 10_000 / size })
+		problem.LargeSequence(t, "calls to Add with values that are too small to count", func(s *problem.Steps) {
+			s.Call("Constructor", len(nums), nums)
+			stream := answer.Constructor(len(nums), slices.Clone(nums))
+			for i := range size * 2 / 5 {
+				value := -1 - i%10_000
+				s.Call("Add", value).Equal(stream.Add(value), 0)
+			}
+		})
+	}
 }

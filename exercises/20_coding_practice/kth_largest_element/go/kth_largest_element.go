@@ -11,8 +11,9 @@
 //
 // Example: `findKthLargest([]int{4, 9, 1, 9, 6}, 3)` returns 6.
 //
-// How it's tested: examples and random slices are checked by sorting. Sorted, shuffled and mostly
-// equal slices of 250,000 values must each take less than a second of CPU time.
+// How it's tested: examples and random slices are checked by sorting. On sorted, shuffled and
+// mostly equal slices, the time for up to 128,000 values is compared with the time for a short
+// slice.
 
 package kth
 

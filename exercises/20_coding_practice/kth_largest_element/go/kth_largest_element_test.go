@@ -27,9 +27,12 @@ func TestMatchesSortingOnRandomSlices(t *testing.T) {
 }
 
 func TestLongSliceIsFastEnough(t *testing.T) {
-	sorted := problem.Slice(250_000, func(i int) int { return i*2/25 - 10_000 })
-	for _, nums := range [][]int{problem.Shuffled(problem.Rand(), sorted), sorted, problem.Reversed(sorted)} {
-		findKthLargest.Large(t, nums, 120_000).Returns(sorted[130_000])
+	for rng, size := range problem.Growth(t, problem.NLogN, 1_000, 128_000, "values") {
+		sorted := problem.Slice(size, func(i int) int { return i*20_000/size - 10_000 })
+		k := size * 12 / 25
+		for _, nums := range [][]int{problem.Shuffled(rng, sorted), sorted, problem.Reversed(sorted)} {
+			findKthLargest.Large(t, nums, k).Returns(sorted[size-k])
+		}
+		findKthLargest.Large(t, append(problem.Repeat(size-2, 7), 1, 9), size/2).Returns(7)
 	}
-	findKthLargest.Large(t, append(problem.Repeat(249_998, 7), 1, 9), 125_000).Returns(7)
 }

@@ -10,8 +10,8 @@
 //
 // Example: the rows 0111, 1111 and 1101 return 4, the area of a 2 by 2 square.
 //
-// How it's tested: examples and random matrices are checked against a brute-force solution. A 2,000 by
-// 2,000 matrix must take less than a second of CPU time.
+// How it's tested: examples and random matrices are checked against a brute-force solution. The
+// time per cell on a matrix of up to 2,000 by 2,000 is compared with that on a small one.
 
 package square
 

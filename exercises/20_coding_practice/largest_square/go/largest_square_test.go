@@ -1,6 +1,7 @@
 package square_test
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -46,7 +47,11 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLargeMatrixIsFastEnough(t *testing.T) {
-	matrix := problem.Grid(problem.Repeat(2_000, strings.Repeat("1", 2_000))...)
-	matrix[1_900][1_900] = '0'
-	maximalSquare.Large(t, matrix).Returns(1_900 * 1_900)
+	for _, size := range problem.Growth(t, problem.Linear, 400, 4_000_000, "cells") {
+		side := int(math.Sqrt(float64(size)))
+		matrix := problem.Grid(problem.Repeat(side, strings.Repeat("1", side))...)
+		occupied := side * 19 / 20
+		matrix[occupied][occupied] = '0'
+		maximalSquare.Large(t, matrix).Returns(occupied * occupied)
+	}
 }

@@ -11,9 +11,9 @@
 // Example: `[1, 2, 3, 4, 5, nil, 6]` returns `[[1], [3, 2], [4, 5, 6]]`. Trees are shown in level
 // order, with `nil` for a missing child.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A tree that
-// is 80,000 levels deep, and one with about 130,000 nodes on one level, must each take less than a
-// second of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. A very
+// deep tree and a very wide one are timed against smaller trees of the same shape. Recursion is
+// fine.
 
 package zigzag
 

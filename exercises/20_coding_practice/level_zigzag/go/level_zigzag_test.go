@@ -1,6 +1,7 @@
 package zigzag_test
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -41,11 +42,16 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestDeepTreeIsFastEnough(t *testing.T) {
-	values := problem.Ints(problem.Rand(), 80_000, -100, 100)
-	zigzagLevelOrder.Large(t, problem.PathTree(values, "LR")).Returns(slices.Collect(slices.Chunk(values, 1)))
+	for rng, size := range problem.Growth(t, problem.Linear, 625, 80_000, "levels") {
+		values := problem.Ints(rng, size, -100, 100)
+		zigzagLevelOrder.Large(t, problem.PathTree(values, "LR")).Returns(slices.Collect(slices.Chunk(values, 1)))
+	}
 }
 
 func TestWideTreeIsFastEnough(t *testing.T) {
-	levels := problem.Slice(18, func(depth int) []int { return make([]int, 1<<depth) })
-	zigzagLevelOrder.Large(t, problem.BalancedTree(make([]int, 1<<18-1))).Returns(levels)
+	for _, size := range problem.Growth(t, problem.Linear, 1<<10, 1<<18, "nodes") {
+		height := math.Ilogb(float64(size))
+		levels := problem.Slice(height, func(depth int) []int { return make([]int, 1<<depth) })
+		zigzagLevelOrder.Large(t, problem.BalancedTree(make([]int, 1<<height-1))).Returns(levels)
+	}
 }

@@ -10,8 +10,8 @@
 // Example: if the last node of `3 -> 5 -> 8` links back to the 5, the result is `true`. The tests show
 // this list as `[3 -> 5 -> 8 -> back to index 1]`.
 //
-// How it's tested: the tests cover every shape of up to 12 nodes. A list of 200,000 nodes must take
-// less than a second of CPU time.
+// How it's tested: the tests cover every shape of up to 12 nodes. Lists of up to 128,000 nodes,
+// with and without a cycle, are timed against short ones.
 
 package cycle
 

@@ -34,7 +34,9 @@ func TestEveryShapeOfShortList(t *testing.T) {
 }
 
 func TestLongListsAreFastEnough(t *testing.T) {
-	for _, cycle := range []int{-1, 75_000} {
-		hasCycle.Large(t, problem.CyclicList(problem.Range(-100_000, 100_000), cycle)).Returns(cycle >= 0)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "nodes") {
+		for _, cycle := range []int{-1, size * 3 / 8} {
+			hasCycle.Large(t, problem.CyclicList(problem.Range(-size/2, size/2), cycle)).Returns(cycle >= 0)
+		}
 	}
 }

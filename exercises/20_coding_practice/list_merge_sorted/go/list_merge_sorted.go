@@ -9,8 +9,8 @@
 //
 // Example: `1 -> 4 -> 6` and `2 -> 4` become `1 -> 2 -> 4 -> 4 -> 6`.
 //
-// How it's tested: examples and random lists are checked by sorting. Two lists of 75,000 nodes must
-// take less than a second of CPU time.
+// How it's tested: examples and random lists are checked by sorting. The time to merge up to
+// 128,000 nodes is compared with the time for short lists.
 
 package merge
 

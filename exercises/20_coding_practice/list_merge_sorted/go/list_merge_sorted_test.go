@@ -34,6 +34,8 @@ func TestMatchesSortingOnRandomLists(t *testing.T) {
 }
 
 func TestLongListsAreFastEnough(t *testing.T) {
-	values := problem.Repeat(375, problem.Range(-100, 100)...)
-	mergeTwoLists.Large(t, sortedList(values), sortedList(values)).Returns(sortedList(values, values))
+	for rng, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "nodes") {
+		values := problem.Ints(rng, size/2, -100, 100)
+		mergeTwoLists.Large(t, sortedList(values), sortedList(values)).Returns(sortedList(values, values))
+	}
 }

@@ -8,8 +8,8 @@
 //
 // Example: `1 -> 2 -> 1` and `1 -> 2 -> 2 -> 1` are palindromes, but `1 -> 2` is not.
 //
-// How it's tested: all short lists are checked against their reverse. A list of 200,000 nodes must
-// take less than a second of CPU time.
+// How it's tested: all short lists are checked against their reverse. On lists of up to 128,000
+// nodes, the time must grow about linearly.
 
 package palindrome
 

@@ -32,9 +32,11 @@ func TestAllShortLists(t *testing.T) {
 }
 
 func TestLongListsAreFastEnough(t *testing.T) {
-	half := problem.Repeat(10_000, problem.Range(0, 10)...)
-	values := slices.Concat(half, problem.Reversed(half))
-	isPalindrome.Large(t, problem.List(values...)).Returns(true)
-	values[100_000] = 0
-	isPalindrome.Large(t, problem.List(values...)).Returns(false)
+	for rng, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "nodes") {
+		half := append(problem.Ints(rng, size/2-1, 0, 9), 9)
+		values := slices.Concat(half, problem.Reversed(half))
+		isPalindrome.Large(t, problem.List(values...)).Returns(true)
+		values[len(half)] = 0
+		isPalindrome.Large(t, problem.List(values...)).Returns(false)
+	}
 }

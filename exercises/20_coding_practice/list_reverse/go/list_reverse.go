@@ -9,8 +9,8 @@
 //
 // Example: `1 -> 2 -> 3` becomes `3 -> 2 -> 1`.
 //
-// How it's tested: the tests cover examples and random lists. A list of 150,000 nodes must take less
-// than a second of CPU time.
+// How it's tested: the tests cover examples and random lists. A list of up to 128,000 nodes is
+// timed against short ones.
 
 package reverse
 

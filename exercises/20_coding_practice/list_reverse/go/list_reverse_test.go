@@ -28,6 +28,8 @@ func TestReversesRandomLists(t *testing.T) {
 }
 
 func TestLongListIsFastEnough(t *testing.T) {
-	values := problem.Ints(problem.Rand(), 150_000, -5_000, 5_000)
-	reverseList.Large(t, problem.List(values...)).Returns(problem.List(problem.Reversed(values)...))
+	for rng, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "nodes") {
+		values := problem.Ints(rng, size, -5_000, 5_000)
+		reverseList.Large(t, problem.List(values...)).Returns(problem.List(problem.Reversed(values)...))
+	}
 }

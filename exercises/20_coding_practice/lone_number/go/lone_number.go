@@ -9,8 +9,8 @@
 //
 // Example: for `[7, 3, 9, 3, 7]`, the result is 9.
 //
-// How it's tested: the tests cover examples and random slices. A slice of 400,001 values must take
-// less than a second of CPU time.
+// How it's tested: the tests cover examples and random slices. The time for up to 128,000 values is
+// compared with the time for a thousand.
 
 package single
 

@@ -29,6 +29,9 @@ func TestFindsTheSingleValueInRandomSlices(t *testing.T) {
 }
 
 func TestLongSliceIsFastEnough(t *testing.T) {
-	pairs := slices.Concat(problem.Range(-100_000, 60_000), problem.Range(60_001, 100_001))
-	singleNumber.Large(t, slices.Concat(pairs, []int{60_000}, problem.Reversed(pairs))).Returns(60_000)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "values") {
+		single := size / 8
+		pairs := slices.Concat(problem.Range(-size/4, single), problem.Range(single+1, size/4))
+		singleNumber.Large(t, slices.Concat(pairs, []int{single}, problem.Reversed(pairs))).Returns(single)
+	}
 }

@@ -6,12 +6,12 @@
 // 1. A word is buildable if every non-empty prefix of it is in `words`.
 // 2. Break ties by choosing the first in alphabetical order. If no word is buildable, return `""`.
 // 3. There are 1 to 100,000 words of 1 to 30 lowercase letters, in any order. Words may repeat.
-// 4. Don't search the whole slice for each prefix.
+// 4. Don't search the whole slice for each prefix. Use O(n log n) time or less for n words.
 //
 // Example: for `["go", "gold", "g", "gol", "god", "silver"]`, the result is `"gold"`.
 //
-// How it's tested: examples and random slices are checked against a brute-force solution. A slice of
-// about 98,000 words must take less than a second of CPU time.
+// How it's tested: examples and random slices are checked against a brute-force solution. The time
+// for about 96,000 words is compared with the time for a few hundred.
 
 package words
 

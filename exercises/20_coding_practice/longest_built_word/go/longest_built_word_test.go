@@ -44,13 +44,13 @@ func TestMatchesBruteForceOnRandomSlices(t *testing.T) {
 }
 
 func TestLargeSliceIsFastEnough(t *testing.T) {
-	words := []string{"b", "a"}
-	for i := 0; len(words[i]) <= 15; i++ {
-		if word := words[i]; len(word) < 15 {
-			words = append(words, word+"b", word+"a")
-		} else {
-			words = append(words, word+"zz")
+	for _, size := range problem.Growth(t, problem.NLogN, 750, 96_000, "words") {
+		words := []string{"a", "b"}
+		for i := range size / 4 {
+			words = append(words, words[i]+"a", words[i]+"b")
 		}
+		expected := strings.Repeat("a", len(words[len(words)-1]))
+		unbuildable := problem.Slice(len(words), func(i int) string { return words[i] + "zz" })
+		longestWord.Large(t, slices.Concat(problem.Reversed(words), unbuildable)).Returns(expected)
 	}
-	longestWord.Large(t, words).Returns(strings.Repeat("a", 15))
 }

@@ -9,8 +9,8 @@
 //
 // Example: `"Was it a rat I saw?"` is a palindrome. `"1a2"` is not.
 //
-// How it's tested: examples and random strings are checked by reversing a cleaned-up copy. A string of
-// 600,000 characters must take less than a second of CPU time.
+// How it's tested: examples and random strings are checked by reversing a cleaned-up copy. The time
+// for up to 256,000 characters is compared with the time for a short string.
 
 package palindrome
 

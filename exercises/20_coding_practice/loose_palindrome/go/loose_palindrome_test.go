@@ -44,7 +44,10 @@ func TestMatchesBruteForceOnRandomStrings(t *testing.T) {
 }
 
 func TestLongStringsAreFastEnough(t *testing.T) {
-	isPalindrome.Large(t, strings.Repeat("Ab1c", 75_000)+strings.Repeat("C1Ba", 75_000)).Returns(true)
-	isPalindrome.Large(t, strings.Repeat("a", 70_000)+"b,c"+strings.Repeat("a", 70_000)).Returns(false)
-	isPalindrome.Large(t, strings.Repeat("a, ", 200_000)).Returns(true)
+	for _, size := range problem.Growth(t, problem.Linear, 2_000, 256_000, "characters") {
+		isPalindrome.Large(t, strings.Repeat("Ab1c", size/8)+strings.Repeat("C1Ba", size/8)).Returns(true)
+		side := strings.Repeat("a", size/3)
+		isPalindrome.Large(t, side+"b,c"+side).Returns(false)
+		isPalindrome.Large(t, strings.Repeat("a, ", size/3)).Returns(true)
+	}
 }

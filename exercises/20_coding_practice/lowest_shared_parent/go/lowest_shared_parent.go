@@ -13,8 +13,8 @@
 // and 5 is 2. Trees are shown in level order, with `nil` for a missing child. Nodes are shown as their
 // values.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A tree that
-// is almost 80,000 levels deep must take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. Trees
+// that are up to 80,000 levels deep are timed against shallower ones. Recursion is fine.
 
 package ancestor
 

@@ -47,8 +47,11 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestDeepTreeIsFastEnough(t *testing.T) {
-	lowestCommonAncestor.Large(t, problem.PathTree(problem.Range(1, 80_000), "LR"), 79_999, 79_990).Returns(79_990)
-	// The two paths have only the root in common.
-	left, right := problem.PathTree(problem.Range(1, 80_000), "LR"), problem.PathTree(problem.Range(80_001, 160_000), "LR")
-	lowestCommonAncestor.Large(t, &problem.TreeNode{Left: left, Right: right}, 79_999, 159_999).Returns(0)
+	for _, size := range problem.Growth(t, problem.Linear, 625, 80_000, "levels") {
+		left := problem.PathTree(problem.Range(1, size), "LR")
+		lowestCommonAncestor.Large(t, left, size-1, size-10).Returns(size - 10)
+		// The two paths have only the root in common.
+		right := problem.PathTree(problem.Range(size+1, 2*size), "LR")
+		lowestCommonAncestor.Large(t, &problem.TreeNode{Left: left, Right: right}, size-1, 2*size-1).Returns(0)
+	}
 }

@@ -9,8 +9,8 @@
 //
 // Example: the majority element of `[2, 1, 2, 3, 2]` is 2, with three votes out of five.
 //
-// How it's tested: the tests cover examples and random slices. A slice of 300,001 values must take
-// less than a second of CPU time.
+// How it's tested: the tests cover examples and random slices. On slices of up to 128,000 values,
+// the time must grow about linearly.
 
 package majority
 

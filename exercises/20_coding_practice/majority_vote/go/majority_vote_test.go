@@ -30,7 +30,10 @@ func TestFindsTheMajorityInRandomSlices(t *testing.T) {
 }
 
 func TestLongSlicesAreFastEnough(t *testing.T) {
-	nums := append(problem.Range(0, 150_001), problem.Repeat(150_000, 140_000)...)
-	majorityElement.Large(t, nums).Returns(140_000)
-	majorityElement.Large(t, problem.Reversed(nums)).Returns(140_000)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "values") {
+		winner := size * 7 / 16
+		nums := append(problem.Range(0, size/2+1), problem.Repeat(size/2, winner)...)
+		majorityElement.Large(t, nums).Returns(winner)
+		majorityElement.Large(t, problem.Reversed(nums)).Returns(winner)
+	}
 }

@@ -10,8 +10,8 @@
 //
 // Example: `findMedianSortedArrays([]int{1, 3, 9}, []int{6})` returns 4.5, the mean of 3 and 6.
 //
-// How it's tested: examples and random slices are checked by sorting. On large slices, 50,000 calls
-// must take less than a second of CPU time in total.
+// How it's tested: examples and random slices are checked by sorting. Repeated calls on up to
+// 500,000 values are timed against calls on short slices.
 
 package median
 

@@ -32,21 +32,26 @@ func TestMatchesSortingOnRandomSlices(t *testing.T) {
 }
 
 func TestLongSlicesAreFastEnough(t *testing.T) {
-	low, high := problem.Range(0, 500_000), problem.Range(500_001, 1_000_001)
-	findMedianSortedArrays.Large(t, low, problem.Range(1, 500_001)).Times(50_000).ReturnsAbout(250_000)
-	findMedianSortedArrays.Large(t, high, low).Times(50_000).ReturnsAbout(500_000)
-	findMedianSortedArrays.Large(t, low, high).Times(50_000).ReturnsAbout(500_000)
+	for _, size := range problem.Growth(t, problem.LogN, 1_000, 500_000, "values") {
+		n := float64(size)
+		low, high := problem.Range(0, size), problem.Range(size+1, 2*size+1)
+		findMedianSortedArrays.Large(t, low, problem.Range(1, size+1)).Times(3_000).ReturnsAbout(n / 2)
+		findMedianSortedArrays.Large(t, high, low).Times(3_000).ReturnsAbout(n)
+		findMedianSortedArrays.Large(t, low, high).Times(3_000).ReturnsAbout(n)
+	}
 }
 
 func TestALongAndAShortSliceAreFastEnough(t *testing.T) {
-	long := problem.Range(0, 500_000)
-	bothOrders := func(short []int, median float64) {
-		findMedianSortedArrays.Large(t, long, short).Times(50_000).ReturnsAbout(median)
-		findMedianSortedArrays.Large(t, short, long).Times(50_000).ReturnsAbout(median)
+	for _, size := range problem.Growth(t, problem.LogN, 1_000, 500_000, "values") {
+		half := size / 2
+		long := problem.Range(0, 2*half)
+		bothOrders := func(short []int, median float64) {
+			findMedianSortedArrays.Large(t, long, short).Times(3_000).ReturnsAbout(median)
+			findMedianSortedArrays.Large(t, short, long).Times(3_000).ReturnsAbout(median)
+		}
+		bothOrders([]int{7}, float64(half-1))
+		bothOrders([]int{1e6}, float64(half))
+		bothOrders([]int{-1e6, half, 1e6}, float64(half))
+		bothOrders([]int{}, float64(half)-0.5)
 	}
-
-	bothOrders([]int{7}, 249_999)
-	bothOrders([]int{1e6}, 250_000)
-	bothOrders([]int{-1e6, 250_000, 1e6}, 250_000)
-	bothOrders([]int{}, 249_999.5)
 }

@@ -13,8 +13,9 @@
 // Example: `[["Ann", "b@x.io"], ["Ann", "c@x.io"], ["Ann", "b@x.io", "a@x.io"]]` merges into
 // `[["Ann", "a@x.io", "b@x.io"], ["Ann", "c@x.io"]]`.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A slice of
-// 60,000 accounts must take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. Tens of
+// thousands of accounts, linked in several ways or not at all, are timed against a few hundred.
+// Recursion is fine.
 
 package accounts
 

@@ -55,26 +55,32 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestManyAccountsAreFastEnough(t *testing.T) {
-	const n = 60_000
-	addresses := problem.Slice(n+1, func(i int) string { return fmt.Sprintf("u%05d@x.io", i) })
-	separate := problem.Slice(n, func(i int) []string { return []string{"Ann", addresses[i]} })
-	accountsMerge.Large(t, separate).ReturnsInAnyOrder(separate)
-	chain := problem.Slice(n, func(i int) []string { return []string{"Ann", addresses[i], addresses[i+1]} })
-	merged := [][]string{append([]string{"Ann"}, addresses...)}
-	accountsMerge.Large(t, chain).Returns(merged)
-	star := problem.Slice(n, func(i int) []string { return []string{"Ann", addresses[0], addresses[i+1]} })
-	accountsMerge.Large(t, star).Returns(merged)
+	for _, size := range problem.Growth(t, problem.NLogN, 400, 52_000, "accounts") {
+		addresses := problem.Slice(size+1, func(i int) string { return fmt.Sprintf("u%05d@x.io", i) })
+		separate := problem.Slice(size, func(i int) []string { return []string{"Ann", addresses[i]} })
+		accountsMerge.Large(t, separate).ReturnsInAnyOrder(separate)
+
+		chain := problem.Slice(size, func(i int) []string { return []string{"Ann", addresses[i], addresses[i+1]} })
+		merged := [][]string{append([]string{"Ann"}, addresses...)}
+		accountsMerge.Large(t, chain).Returns(merged)
+
+		star := problem.Slice(size, func(i int) []string { return []string{"Ann", addresses[0], addresses[i+1]} })
+		accountsMerge.Large(t, star).Returns(merged)
+	}
 }
 
 // A union-find without path compression or union by size is only slow if its unions go in the
 // unlucky direction. These inputs are for the direction that the previous test doesn't catch.
 func TestLongChainsOfMergesAreFastEnough(t *testing.T) {
-	const n = 52_000
-	addresses := problem.Slice(n+1, func(i int) string { return fmt.Sprintf("u%05d@x.io", i) })
-	merged := [][]string{append([]string{"Ann"}, addresses...)}
-	separate := problem.Slice(n+1, func(i int) []string { return []string{"Ann", addresses[i]} })
-	links := problem.Slice(n/8, func(i int) []string { return append([]string{"Ann"}, addresses[8*i:8*i+9]...) })
-	accountsMerge.Large(t, slices.Concat(problem.Shuffled(problem.Rand(), separate), links)).Returns(merged)
-	star := problem.Slice(n, func(i int) []string { return []string{"Ann", addresses[i+1], addresses[0]} })
-	accountsMerge.Large(t, star).Returns(merged)
+	for rng, size := range problem.Growth(t, problem.NLogN, 400, 52_000, "accounts") {
+		n := size / 8 * 8
+		addresses := problem.Slice(n+1, func(i int) string { return fmt.Sprintf("u%05d@x.io", i) })
+		merged := [][]string{append([]string{"Ann"}, addresses...)}
+		separate := problem.Slice(n+1, func(i int) []string { return []string{"Ann", addresses[i]} })
+		links := problem.Slice(n/8, func(i int) []string { return append([]string{"Ann"}, addresses[8*i:8*i+9]...) })
+		accountsMerge.Large(t, slices.Concat(problem.Shuffled(rng, separate), links)).Returns(merged)
+
+		star := problem.Slice(n, func(i int) []string { return []string{"Ann", addresses[i+1], addresses[0]} })
+		accountsMerge.Large(t, star).Returns(merged)
+	}
 }

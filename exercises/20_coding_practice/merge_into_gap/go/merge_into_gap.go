@@ -11,8 +11,8 @@
 // Example: `merge([]int{2, 5, 9, 0, 0}, 3, []int{3, 7}, 2)` changes the first slice to
 // `[2, 3, 5, 7, 9]`.
 //
-// How it's tested: examples and random runs are checked by sorting. Two runs of 250,000 values must
-// take less than a second of CPU time.
+// How it's tested: examples and random runs are checked by sorting. Two runs of up to 128,000
+// values are timed against short runs.
 
 package merge
 

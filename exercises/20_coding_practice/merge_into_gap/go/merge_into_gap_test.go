@@ -35,6 +35,8 @@ func TestMatchesSortingOnRandomRuns(t *testing.T) {
 }
 
 func TestLongRunsAreFastEnough(t *testing.T) {
-	const n = 250_000
-	merge.Large(t, slices.Concat(problem.Range(n, 2*n), make([]int, n)), n, problem.Range(0, n), n).Returns(problem.Range(0, 2*n))
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "values per run") {
+		first := slices.Concat(problem.Range(size, 2*size), make([]int, size))
+		merge.Large(t, first, size, problem.Range(0, size), size).Returns(problem.Range(0, 2*size))
+	}
 }

@@ -12,8 +12,8 @@
 //
 // Example: merging `1 -> 5`, `2 -> 3` and `4` gives `1 -> 2 -> 3 -> 4 -> 5`.
 //
-// How it's tested: examples and random lists are checked by sorting. Merging 60,000 short lists must
-// take less than a second of CPU time.
+// How it's tested: examples and random lists are checked by sorting. The time to merge up to 60,000
+// short lists is compared with the time for a few hundred.
 
 package merge
 

@@ -34,6 +34,8 @@ func TestMatchesSortingOnRandomLists(t *testing.T) {
 }
 
 func TestManyListsAreFastEnough(t *testing.T) {
-	values := problem.Ints(problem.Rand(), 120_000, -10_000, 10_000)
-	mergeKLists.Large(t, lists(slices.Collect(slices.Chunk(values, 2)))).Returns(problem.List(problem.Sorted(values)...))
+	for rng, size := range problem.Growth(t, problem.NLogN, 470, 60_000, "lists") {
+		values := problem.Ints(rng, 2*size, -10_000, 10_000)
+		mergeKLists.Large(t, lists(slices.Collect(slices.Chunk(values, 2)))).Returns(problem.List(problem.Sorted(values)...))
+	}
 }

@@ -11,8 +11,8 @@
 //
 // Example: `"disk full"` is printed at 100, rejected at 105 and 109, and printed at 110.
 //
-// How it's tested: sequences of calls are compared with a model. A burst of 100,000 different messages
-// must take less than a second of CPU time.
+// How it's tested: sequences of calls are compared with a model. The time per call in a burst of up
+// to 120,000 messages is compared with that in a small burst.
 
 package throttle
 

@@ -44,7 +44,9 @@ func TestMatchesTheModelOnRandomCalls(t *testing.T) {
 }
 
 func TestManyMessagesAreFastEnough(t *testing.T) {
-	times := problem.Slice(120_000, func(i int) int { return i / 10_500 })
-	messages := problem.Slice(120_000, func(i int) string { return "error " + strconv.Itoa(i%100_000) })
-	problem.LargeSequence(t, "120,000 calls with 100,000 different messages in 12 seconds", calls(times, messages...))
+	for _, size := range problem.Growth(t, problem.ConstantPerCall, 1_000, 120_000, "calls") {
+		times := problem.Slice(size, func(i int) int { return i * 12 / size })
+		messages := problem.Slice(size, func(i int) string { return "error " + strconv.Itoa(i%(size*7/8)) })
+		problem.LargeSequence(t, "a burst of mostly different messages in 12 seconds", calls(times, messages...))
+	}
 }

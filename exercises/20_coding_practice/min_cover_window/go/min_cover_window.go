@@ -11,8 +11,8 @@
 //
 // Example: `minWindow("axxbaca", "aab")` returns `"baca"`.
 //
-// How it's tested: examples and random strings are checked against a brute-force solution. Strings of
-// 300,000 and 100,000 letters must take less than a second of CPU time.
+// How it's tested: examples and random strings are checked against a brute-force solution. When
+// both strings grow, `s` to about 256,000 letters, the time must grow about linearly.
 
 package window
 

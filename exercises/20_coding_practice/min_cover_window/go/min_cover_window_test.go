@@ -47,9 +47,11 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLongStringsAreFastEnough(t *testing.T) {
-	query := strings.Repeat("a", 99_999) + "Z"
-	minWindow.Large(t, strings.Repeat("a", 299_999)+"Z", query).Returns(query)
-	window := strings.Repeat("axy", 99_999) + "Z"
-	minWindow.Large(t, "x"+window+"x", query).Returns(window)
-	minWindow.Large(t, strings.Repeat("a", 300_000), query).Returns("")
+	for _, size := range problem.Growth(t, problem.Linear, 2_000, 256_000, "letters") {
+		query := strings.Repeat("a", size/3) + "Z"
+		minWindow.Large(t, strings.Repeat("a", size-1)+"Z", query).Returns(query)
+		window := strings.Repeat("axy", size/3) + "Z"
+		minWindow.Large(t, "x"+window+"x", query).Returns(window)
+		minWindow.Large(t, strings.Repeat("a", size), query).Returns("")
+	}
 }

@@ -12,9 +12,9 @@
 // Example: for `n = 5` and `[[0, 3], [3, 1], [1, 4], [2, 3]]`, the result is `[1, 3]`. These roots
 // result in a height of 2, and all others in a height of 3.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A path of
-// 150,000 nodes, and a tree in which one node has 149,999 neighbors, must each take less than a second
-// of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. A long
+// path, and a tree in which one node has all the others as neighbors, are timed against small trees
+// of the same shape. Recursion is fine.
 
 package center
 

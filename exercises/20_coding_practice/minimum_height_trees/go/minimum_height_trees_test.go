@@ -41,10 +41,16 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLongPathIsFastEnough(t *testing.T) {
-	findMinHeightTrees.Large(t, 150_000, problem.Slice(149_999, func(i int) []int { return []int{i, i + 1} })).ReturnsInAnyOrder([]int{74_999, 75_000})
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "nodes") {
+		half := size / 2
+		path := problem.Slice(2*half-1, func(i int) []int { return []int{i, i + 1} })
+		findMinHeightTrees.Large(t, 2*half, path).ReturnsInAnyOrder([]int{half - 1, half})
+	}
 }
 
 func TestNodeWithManyNeighborsIsFastEnough(t *testing.T) {
-	star := problem.Slice(149_999, func(i int) []int { return []int{0, i + 1} })
-	findMinHeightTrees.Large(t, 150_000, problem.Shuffled(problem.Rand(), star)).Returns([]int{0})
+	for rng, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "nodes") {
+		star := problem.Slice(size-1, func(i int) []int { return []int{0, i + 1} })
+		findMinHeightTrees.Large(t, size, problem.Shuffled(rng, star)).Returns([]int{0})
+	}
 }

@@ -10,8 +10,8 @@
 // Example: in `[7, 4, 9, 7]`, the two 7s are three apart, so the result is `true` for `k = 3` and
 // `false` for `k = 2`.
 //
-// How it's tested: examples and random slices are checked by trying every pair. A slice of 250,000
-// values must take less than a second of CPU time.
+// How it's tested: examples and random slices are checked by trying every pair. With a small and a
+// large `k`, the time for up to 128,000 values is compared with the time for a short slice.
 
 package duplicate
 

@@ -38,7 +38,10 @@ func TestMatchesBruteForceOnRandomSlices(t *testing.T) {
 }
 
 func TestLongSlicesAreFastEnough(t *testing.T) {
-	containsNearbyDuplicate.Large(t, problem.Repeat(2, problem.Range(0, 125_000)...), 124_999).Returns(false)
-	containsNearbyDuplicate.Large(t, append(problem.Repeat(124_999, 1, 2), 2), 1).Returns(true)
-	containsNearbyDuplicate.Large(t, append(problem.Range(0, 99_999), 0), 99_999).Returns(true)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "values") {
+		half := size / 2
+		containsNearbyDuplicate.Large(t, problem.Repeat(2, problem.Range(0, half)...), half-1).Returns(false)
+		containsNearbyDuplicate.Large(t, append(problem.Repeat(half, 1, 2), 2), 1).Returns(true)
+		containsNearbyDuplicate.Large(t, append(problem.Range(0, size-1), 0), size-1).Returns(true)
+	}
 }

@@ -9,8 +9,8 @@
 //
 // Example: for `nums1 = [3, 6, 2]` and `nums2 = [4, 2, 3, 6, 5]`, the result is `[6, -1, 3]`.
 //
-// How it's tested: examples and random slices are checked against a brute-force solution. Slices of
-// 200,000 values must take less than a second of CPU time.
+// How it's tested: examples and random slices are checked against a brute-force solution. As both
+// slices grow to 128,000 values, the time must grow about linearly.
 
 package nextgreater
 

@@ -40,6 +40,8 @@ func TestMatchesBruteForceOnRandomSlices(t *testing.T) {
 }
 
 func TestLargeSlicesAreFastEnough(t *testing.T) {
-	nums2 := append(problem.Reversed(problem.Range(0, 199_999)), 250_000)
-	nextGreaterElement.Large(t, problem.Sorted(nums2), nums2).Returns(append(problem.Repeat(199_999, 250_000), -1))
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "values") {
+		nums2 := append(problem.Reversed(problem.Range(0, size-1)), 250_000)
+		nextGreaterElement.Large(t, problem.Sorted(nums2), nums2).Returns(append(problem.Repeat(size-1, 250_000), -1))
+	}
 }

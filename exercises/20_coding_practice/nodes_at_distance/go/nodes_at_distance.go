@@ -13,8 +13,8 @@
 // Example: in `[1, 2, 3, 4, 5]`, the nodes two edges away from 4 are 1 and 5. Trees are shown in level
 // order, with `nil` for a missing child. `target` is shown as its value.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A tree that
-// is 80,000 levels deep must take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. The time
+// for a tree of up to 80,000 levels is compared with the time for a shallow one. Recursion is fine.
 
 package distance
 

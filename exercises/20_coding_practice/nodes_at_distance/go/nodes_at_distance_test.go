@@ -44,7 +44,10 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestDeepTreeIsFastEnough(t *testing.T) {
-	root := problem.PathTree(problem.Range(0, 80_000), "LR")
-	distanceK.Large(t, root, 79_999, 79_990).ReturnsInAnyOrder([]int{9})
-	distanceK.Large(t, root, 40_000, 39_000).ReturnsInAnyOrder([]int{1_000, 79_000})
+	for _, size := range problem.Growth(t, problem.Linear, 625, 80_000, "levels") {
+		root := problem.PathTree(problem.Range(0, size), "LR")
+		distanceK.Large(t, root, size-1, size-10).ReturnsInAnyOrder([]int{9})
+		half := size / 2
+		distanceK.Large(t, root, half, half-5).ReturnsInAnyOrder([]int{5, 2*half - 5})
+	}
 }

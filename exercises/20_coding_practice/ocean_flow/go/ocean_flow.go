@@ -12,8 +12,8 @@
 // Example: `[[1, 2], [4, 3]]` returns `[[0, 1], [1, 0], [1, 1]]`. From the 1, water reaches only the
 // Pacific.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A map of
-// 90,000 cells must take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. On maps
+// of up to 90,000 cells, the time per cell must stay about the same. Recursion is fine.
 
 package oceans
 

@@ -1,6 +1,7 @@
 package oceans_test
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -54,11 +55,14 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLargeMapIsFastEnough(t *testing.T) {
-	// A ridge separates a plain from the Atlantic.
-	heights := append(problem.Repeat(299, append(problem.Repeat(299, 1), 100_000)), problem.Repeat(300, 100_000))
-	ridge := [][]int{{299, 299}}
-	for i := range 299 {
-		ridge = append(ridge, []int{i, 299}, []int{299, i})
+	for _, size := range problem.Growth(t, problem.Linear, 700, 90_000, "cells") {
+		// A ridge separates a plain from the Atlantic.
+		last := int(math.Sqrt(float64(size))) - 1
+		heights := append(problem.Repeat(last, append(problem.Repeat(last, 1), 100_000)), problem.Repeat(last+1, 100_000))
+		ridge := [][]int{{last, last}}
+		for i := range last {
+			ridge = append(ridge, []int{i, last}, []int{last, i})
+		}
+		pacificAtlantic.Large(t, heights).ReturnsInAnyOrder(ridge)
 	}
-	pacificAtlantic.Large(t, heights).ReturnsInAnyOrder(ridge)
 }

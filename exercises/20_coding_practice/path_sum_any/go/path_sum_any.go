@@ -12,8 +12,8 @@
 // Example: `[1, 2, 3, 1]` has three paths that add up to 3: `[1, 2]`, `[2, 1]` and `[3]`. Trees are
 // shown in level order, with `nil` for a missing child.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A tree that
-// is 150,000 levels deep must take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. On trees
+// that are up to 128,000 levels deep, the time must grow about linearly. Recursion is fine.
 
 package pathsum
 

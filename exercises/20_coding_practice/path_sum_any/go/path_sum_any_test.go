@@ -48,5 +48,8 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestDeepTreeIsFastEnough(t *testing.T) {
-	pathSum.Large(t, problem.PathTree(problem.Repeat(150_000, 1), "LR"), 1_000).Returns(149_001)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "levels") {
+		target := 1 + size/150
+		pathSum.Large(t, problem.PathTree(problem.Repeat(size, 1), "LR"), target).Returns(size - target + 1)
+	}
 }

@@ -11,8 +11,8 @@
 //
 // Example: `trap([]int{3, 0, 2, 0, 4, 1})` returns 7, because the bars hold 0, 3, 1, 3, 0 and 0 units.
 //
-// How it's tested: examples and random slices are checked against a brute-force solution. A slice of
-// 250,000 bars must take less than a second of CPU time.
+// How it's tested: examples and random slices are checked against a brute-force solution. Up to
+// 128,000 bars in several shapes are timed against a thousand.
 
 package rain
 

@@ -33,8 +33,10 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestManyBarsAreFastEnough(t *testing.T) {
-	trap.Large(t, problem.Repeat(125_000, 100_000, 0)).Returns(124_999 * 100_000)
-	slope := problem.Slice(250_000, func(i int) int { return i * 2 / 5 })
-	trap.Large(t, slope).Returns(0)
-	trap.Large(t, problem.Reversed(slope)).Returns(0)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "bars") {
+		trap.Large(t, problem.Repeat(size/2, size*3/4, 0)).Returns((size/2 - 1) * (size * 3 / 4))
+		slope := problem.Slice(size, func(i int) int { return i * 3 / 4 })
+		trap.Large(t, slope).Returns(0)
+		trap.Large(t, problem.Reversed(slope)).Returns(0)
+	}
 }

@@ -13,8 +13,8 @@
 // Example: `["b7 3 1", "a1 zoo", "a2 ant", "a0 1 2"]` becomes
 // `["a2 ant", "a1 zoo", "b7 3 1", "a0 1 2"]`.
 //
-// How it's tested: examples and random slices are compared with a model. A slice of 50,000 lines must
-// take less than a second of CPU time.
+// How it's tested: examples and random slices are compared with a model. The time for 40,000 lines
+// is compared with the time for a short slice.
 
 package logs
 

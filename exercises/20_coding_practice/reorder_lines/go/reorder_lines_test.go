@@ -50,8 +50,9 @@ func TestMatchesTheModelOnRandomSlices(t *testing.T) {
 }
 
 func TestManyLinesAreFastEnough(t *testing.T) {
-	rng := problem.Rand()
-	logs := problem.Sorted(problem.Slice(50_000, func(int) string { return "id1 " + problem.String(rng, 12, "abcdefgh") }))
-	reorderLogFiles.Large(t, problem.Reversed(logs)).Returns(logs)
-	reorderLogFiles.Large(t, problem.Shuffled(rng, logs)).Returns(logs)
+	for rng, size := range problem.Growth(t, problem.NLogN, 300, 40_000, "lines") {
+		logs := problem.Sorted(problem.Slice(size, func(int) string { return "id1 " + problem.String(rng, 12, "abcdefgh") }))
+		reorderLogFiles.Large(t, problem.Reversed(logs)).Returns(logs)
+		reorderLogFiles.Large(t, problem.Shuffled(rng, logs)).Returns(logs)
+	}
 }

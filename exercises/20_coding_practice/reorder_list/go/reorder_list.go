@@ -11,8 +11,8 @@
 //
 // Example: `1 -> 2 -> 3 -> 4 -> 5` becomes `1 -> 5 -> 2 -> 4 -> 3`.
 //
-// How it's tested: the tests read the list from `head` after the call, for examples and random lists.
-// A list of 150,000 nodes must take less than a second of CPU time.
+// How it's tested: the tests read the list from `head` after the call, for examples and random
+// lists. They also compare the times for a short list and a long one.
 
 package reorder
 

@@ -44,6 +44,8 @@ func TestRelinksTheExistingNodes(t *testing.T) {
 }
 
 func TestLongListIsFastEnough(t *testing.T) {
-	values := problem.Ints(problem.Rand(), 150_000, 1, 1_000)
-	reorderList.Large(t, problem.List(values...)).Returns(problem.List(reordered(values)...))
+	for rng, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "nodes") {
+		values := problem.Ints(rng, size, 1, 1_000)
+		reorderList.Large(t, problem.List(values...)).Returns(problem.List(reordered(values)...))
+	}
 }

@@ -10,8 +10,8 @@
 //
 // Example: `lengthOfLIS([]int{5, 6, 1, 2, 9, 3, 4})` returns 4, for the subsequence 1, 2, 3, 4.
 //
-// How it's tested: examples and random slices are checked against a brute-force solution. A slice of
-// 300,000 numbers must take less than a second of CPU time.
+// How it's tested: examples and random slices are checked against a brute-force solution. The time
+// for 256,000 numbers is compared with the time for a short slice.
 
 package increasing
 

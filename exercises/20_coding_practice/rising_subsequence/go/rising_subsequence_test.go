@@ -37,6 +37,9 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLongSliceIsFastEnough(t *testing.T) {
-	lengthOfLIS.Large(t, problem.Range(-150_000, 150_000)).Returns(300_000)
-	lengthOfLIS.Large(t, problem.Repeat(2, problem.Range(0, 150_000)...)).Returns(150_000)
+	for _, size := range problem.Growth(t, problem.NLogN, 1_000, 256_000, "numbers") {
+		half := size / 2
+		lengthOfLIS.Large(t, problem.Range(-half, half)).Returns(2 * half)
+		lengthOfLIS.Large(t, problem.Repeat(2, problem.Range(0, half)...)).Returns(half)
+	}
 }

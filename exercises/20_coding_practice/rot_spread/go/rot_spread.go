@@ -11,8 +11,8 @@
 //
 // Example: `[[2, 1, 1, 1, 2]]` returns 2, and `[[2, 0, 1]]` returns -1.
 //
-// How it's tested: examples and random grids are checked against a simulation. A grid of 400 by 400
-// cells must take less than a second of CPU time.
+// How it's tested: examples and random grids are checked against a simulation. The time for grids
+// of up to 128,000 cells is compared with the time for small ones.
 
 package oranges
 

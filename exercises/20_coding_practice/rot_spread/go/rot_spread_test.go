@@ -1,6 +1,7 @@
 package oranges_test
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -53,15 +54,20 @@ func TestMatchesASimulationOnRandomGrids(t *testing.T) {
 }
 
 func TestLargeGridIsFastEnough(t *testing.T) {
-	grid := problem.Slice(400, func(int) []int { return problem.Repeat(400, 1) })
-	grid[0][0] = 2
-	orangesRotting.Large(t, grid).Returns(798)
-	// Walls turn the grid into one winding corridor.
-	for row := 1; row < 400; row += 4 {
-		clear(grid[row][:399])
-		clear(grid[row+2][1:])
+	for _, size := range problem.Growth(t, problem.Linear, 1_024, 128_000, "cells") {
+		side := int(math.Sqrt(float64(size))) / 4 * 4
+		grid := problem.Slice(side, func(int) []int { return problem.Repeat(side, 1) })
+		grid[0][0] = 2
+		orangesRotting.Large(t, grid).Returns(2*side - 2)
+
+		// Walls turn the grid into one winding corridor.
+		for row := 1; row < side; row += 4 {
+			clear(grid[row][:side-1])
+			clear(grid[row+2][1:])
+		}
+		orangesRotting.Large(t, grid).Returns((side+1)*side/2 - 1)
+
+		// A quarter of the oranges are rotten, which is too many for one search each.
+		orangesRotting.Large(t, problem.Repeat(side/2, problem.Repeat(side/2, 2, 1), problem.Repeat(side, 1))).Returns(2)
 	}
-	orangesRotting.Large(t, grid).Returns(80_199)
-	// A quarter of the oranges are rotten, which is too many for one search each.
-	orangesRotting.Large(t, problem.Repeat(200, problem.Repeat(200, 2, 1), problem.Repeat(400, 1))).Returns(2)
 }

@@ -11,8 +11,8 @@
 // Example: after `AddNum(6)` and `AddNum(1)`, `FindMedian()` returns 3.5. After `AddNum(9)`, it
 // returns 6.
 //
-// How it's tested: sequences of operations are checked by sorting. Adding 200,000 values and reading
-// the median after each one must take less than a second of CPU time.
+// How it's tested: sequences of operations are checked by sorting. In streams of up to 200,000
+// values, the median is read after each one, and the time per call may grow only slowly.
 
 package median
 

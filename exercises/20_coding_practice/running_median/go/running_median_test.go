@@ -40,7 +40,10 @@ func TestMatchesSortingOnRandomValues(t *testing.T) {
 }
 
 func TestLongStreamIsFastEnough(t *testing.T) {
-	values, unchanged := problem.Range(-100_000, 100_000), func(values []int) []int { return values }
-	problem.LargeSequence(t, "adding 200,000 descending values, with FindMedian after each one", play(problem.Reversed(values), 1, unchanged))
-	problem.LargeSequence(t, "adding 200,000 ascending values, with FindMedian after each one", play(values, 1, unchanged))
+	for _, size := range problem.Growth(t, problem.LogNPerCall, 1_000, 200_000, "values") {
+		values := problem.Range(-size/2, size/2)
+		unchanged := func(values []int) []int { return values }
+		problem.LargeSequence(t, "adding descending values, with FindMedian after each one", play(problem.Reversed(values), 1, unchanged))
+		problem.LargeSequence(t, "adding ascending values, with FindMedian after each one", play(values, 1, unchanged))
+	}
 }

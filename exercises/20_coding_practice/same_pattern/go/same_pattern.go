@@ -10,8 +10,8 @@
 //
 // Example: `"noon"` and `"deed"` are isomorphic. `"ab"` and `"cc"` are not.
 //
-// How it's tested: examples and random strings are checked by comparing every pair of indexes. Strings
-// of 600,000 characters must take less than a second of CPU time.
+// How it's tested: examples and random strings are checked by comparing every pair of indexes. The
+// time for 512,000 characters is compared with the time for a few thousand.
 
 package isomorphic
 

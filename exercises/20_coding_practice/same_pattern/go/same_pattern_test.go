@@ -52,7 +52,9 @@ func TestAnyASCIICharacter(t *testing.T) {
 }
 
 func TestLongStringsAreFastEnough(t *testing.T) {
-	s := problem.Slice(600_000, func(i int) byte { return 'a' + byte(i>>16) })
-	isIsomorphic.Large(t, string(s), strings.ToUpper(string(s))).Returns(true)
-	isIsomorphic.Large(t, string(s[1:])+"b", string(s[1:])+"c").Returns(false)
+	for _, size := range problem.Growth(t, problem.Linear, 2_000, 512_000, "characters") {
+		s := problem.Slice(size, func(i int) byte { return 'a' + byte(9*i/size) })
+		isIsomorphic.Large(t, string(s), strings.ToUpper(string(s))).Returns(true)
+		isIsomorphic.Large(t, string(s[1:])+"b", string(s[1:])+"c").Returns(false)
+	}
 }

@@ -12,8 +12,8 @@
 // Example: for the products pen, pan, pencil and peg, typing "pet" returns
 // `[["pan", "peg", "pen"], ["peg", "pen", "pencil"], []]`.
 //
-// How it's tested: examples and random catalogs are checked against a linear scan. 20,000 keystrokes
-// in a catalog of 200,000 products must take less than a second of CPU time.
+// How it's tested: examples and random catalogs are checked against a linear scan. The tests then
+// scale up the catalog and the search word together, and measure how the time grows.
 
 package suggestions
 

@@ -42,21 +42,23 @@ func TestMatchesALinearScanOnRandomCatalogs(t *testing.T) {
 }
 
 func TestLargeCatalogIsFastEnough(t *testing.T) {
-	// None of these products starts with the same letter as the search word.
-	const letters = "abcdefghijklmnopqrsxyz"
-	const n = len(letters)
-	products := problem.Slice(199_700, func(i int) string {
-		return string([]byte{letters[i%n], letters[i/n%n], letters[i/n/n%n], letters[i/n/n/n]})
-	})
-	word := strings.Repeat("t", 20_000)
-	suggestedProducts.Large(t, products, word).Returns(make([][]string, len(word)))
+	for _, size := range problem.Growth(t, problem.NLogN, 1_000, 128_000, "products") {
+		// None of these products starts with the same letter as the search word.
+		const letters = "abcdefghijklmnopqrsxyz"
+		const n = len(letters)
+		products := problem.Slice(size, func(i int) string {
+			return string([]byte{letters[i%n], letters[i/n%n], letters[i/n/n%n], letters[i/n/n/n]})
+		})
+		word := strings.Repeat("t", size/8)
+		suggestedProducts.Large(t, products, word).Returns(make([][]string, len(word)))
 
-	// These matches last for 3,000 keystrokes, but a search in a trie never has far to go for three.
-	word = word[:3_000]
-	matches := problem.Slice(300, func(i int) string { return word[:10*(i+1)] })
-	expected := make([][]string, len(word))
-	for i := range expected {
-		expected[i] = matches[i/10 : min(i/10+3, len(matches))]
+		// These matches last for many keystrokes, but a search in a trie never has far to go for three.
+		matches := problem.Slice(size/640+1, func(i int) string { return strings.Repeat("t", 10*(i+1)) })
+		word = matches[len(matches)-1]
+		expected := make([][]string, len(word))
+		for i := range expected {
+			expected[i] = matches[i/10 : min(i/10+3, len(matches))]
+		}
+		suggestedProducts.Large(t, append(products, matches...), word).Returns(expected)
 	}
-	suggestedProducts.Large(t, append(products, matches...), word).Returns(expected)
 }

@@ -11,8 +11,8 @@
 // Example: `networkDelayTime([][]int{{1, 2, 3}, {2, 3, 1}, {1, 3, 9}}, 3, 1)` returns 4, because the
 // update reaches host 3 through host 2.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A network of
-// 100,000 hosts must take less than a second of CPU time.
+// How it's tested: examples and random inputs are checked against a brute-force solution. Networks
+// of several shapes show how the time grows, up to 100,000 hosts.
 
 package delay
 

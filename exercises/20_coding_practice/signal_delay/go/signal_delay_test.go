@@ -52,13 +52,16 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLargeNetworkIsFastEnough(t *testing.T) {
-	const n = 100_000
-	networkDelayTime.Large(t, problem.Slice(n-1, func(i int) []int { return []int{i + 2, i + 1, 100} }), n, n).Returns(100 * (n - 1))
-	networkDelayTime.Large(t, problem.Slice(n-1, func(i int) []int { return []int{1, i + 2, i % 101} }), n, 1).Returns(100)
-	// The routes with the fewest links are the slowest, so BFS keeps revising its times.
-	links := [][]int{{n - 1, n, 1}}
-	for host := n - 2; host > 0; host-- {
-		links = append(links, []int{host, host + 2, 100}, []int{host, host + 1, 1})
+	for _, n := range problem.Growth(t, problem.NLogN, 400, 100_000, "hosts") {
+		networkDelayTime.Large(t, problem.Slice(n-1, func(i int) []int { return []int{i + 2, i + 1, 100} }), n, n).Returns(100 * (n - 1))
+		networkDelayTime.Large(t, problem.Slice(n-1, func(i int) []int { return []int{1, i + 2, i % 101} }), n, 1).Returns(min(n-2, 100))
+
+		// The routes with the fewest links are the slowest, so BFS keeps revising its times.
+		links := [][]int{{n - 1, n, 1}}
+		for host := n - 2; host > 0; host-- {
+			links = append(links, []int{host, host + 2, 100}, []int{host, host + 1, 1})
+		}
+		networkDelayTime.Large(t, links, n, 1).Returns(n - 1)
 	}
-	networkDelayTime.Large(t, links, n, 1).Returns(n - 1)
+
 }

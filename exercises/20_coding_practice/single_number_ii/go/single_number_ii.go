@@ -10,8 +10,8 @@
 //
 // Example: `singleNumber([]int{6, -2, 6, 6})` returns -2.
 //
-// How it's tested: examples and random slices have a known answer. On 400,000 values, you may allocate
-// 64 KiB of memory and use a second of CPU time.
+// How it's tested: examples and random slices have a known answer. The time for 128,000 values is
+// compared with the time for a short slice, and on the long one, you may allocate 64 KiB of memory.
 
 package single
 

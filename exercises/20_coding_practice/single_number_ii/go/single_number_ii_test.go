@@ -2,6 +2,7 @@ package single_test
 
 import (
 	"math"
+	"math/rand/v2"
 	"slices"
 	"testing"
 
@@ -36,7 +37,13 @@ func TestLeavesTheSliceUnchanged(t *testing.T) {
 }
 
 func TestLongSliceTakesLittleTimeAndMemory(t *testing.T) {
-	triples := problem.Repeat(3, problem.Slice(133_333, func(i int) int { return (i - 60_000) * 20_002 })...)
-	nums := slices.Insert(problem.Shuffled(problem.Rand(), triples), 250_000, 12_345)
-	singleNumber.Large(t, nums).MaxKiB(64).Returns(12_345)
+	ids := func(rng *rand.Rand, size int) []int {
+		triples := problem.Repeat(3, problem.Slice(size/3, func(i int) int { return (i - size/7) * 60_002 })...)
+		return slices.Insert(problem.Shuffled(rng, triples), size*5/8, 12_345)
+	}
+
+	for rng, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "values") {
+		singleNumber.Large(t, ids(rng, size)).Returns(12_345)
+	}
+	singleNumber.Large(t, ids(problem.Rand(), 128_000)).MaxKiB(64).Returns(12_345)
 }

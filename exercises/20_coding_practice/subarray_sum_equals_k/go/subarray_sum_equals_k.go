@@ -9,8 +9,8 @@
 //
 // Example: `subarraySum([]int{3, -2, 2, 3}, 3)` returns 4.
 //
-// How it's tested: examples and random slices are checked against a brute-force solution. A slice of
-// 250,000 values must take less than a second of CPU time.
+// How it's tested: examples and random slices are checked against a brute-force solution. The time
+// for 128,000 values is compared with the time for a thousand.
 
 package subarrays
 

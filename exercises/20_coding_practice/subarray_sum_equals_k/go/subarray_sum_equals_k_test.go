@@ -38,6 +38,9 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLongSliceIsFastEnough(t *testing.T) {
-	subarraySum.Large(t, problem.Repeat(250_000, 1_000), 10_000_000).Returns(240_001)
-	subarraySum.Large(t, problem.Repeat(250_000, 0), 0).Returns(250_000 * 250_001 / 2)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 128_000, "values") {
+		length := size / 16
+		subarraySum.Large(t, problem.Repeat(size, 1_000), 1_000*length).Returns(size - length + 1)
+		subarraySum.Large(t, problem.Repeat(size, 0), 0).Returns(size * (size + 1) / 2)
+	}
 }

@@ -10,8 +10,8 @@
 //
 // Example: `"ace"` is a subsequence of `"abcde"`, but `"aec"` and `"aa"` are not.
 //
-// How it's tested: examples and random strings are checked against a brute-force solution. Strings of
-// 200,000 and 300,000 letters must take less than a second of CPU time.
+// How it's tested: examples and random strings are checked against a brute-force solution. The time
+// for the longest strings is compared with the time for short ones.
 
 package subsequence
 

@@ -42,7 +42,9 @@ func TestMatchesBruteForceOnRandomStrings(t *testing.T) {
 }
 
 func TestLongStringsAreFastEnough(t *testing.T) {
-	s, text := strings.Repeat("ab", 100_000), strings.Repeat("acb", 100_000)
-	isSubsequence.Large(t, s, text).Returns(true)
-	isSubsequence.Large(t, s[4:]+"z", "z"+text[1:]).Returns(false)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 300_000, "letters") {
+		s, text := strings.Repeat("ab", size/3), strings.Repeat("acb", size/3)
+		isSubsequence.Large(t, s, text).Returns(true)
+		isSubsequence.Large(t, s[4:]+"z", "z"+text[1:]).Returns(false)
+	}
 }

@@ -11,8 +11,8 @@
 //
 // Example: `maxProfit([]int{2, 4, 5, 1, 6})` returns 7: buy, sell, cooldown, buy, sell.
 //
-// How it's tested: examples and random prices are checked against a brute-force solution. A history of
-// 90,000 days must take less than a second of CPU time.
+// How it's tested: examples and random prices are checked against a brute-force solution. The time
+// for 90,000 days is compared with the time for a short history.
 
 package cooldown
 

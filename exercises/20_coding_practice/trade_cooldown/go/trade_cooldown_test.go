@@ -37,6 +37,8 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLongHistoryIsFastEnough(t *testing.T) {
-	maxProfit.Large(t, problem.Repeat(30_000, 0, 1_000, 500)).Returns(30_000_000)
-	maxProfit.Large(t, problem.Repeat(90_000, 7)).Returns(0)
+	for _, size := range problem.Growth(t, problem.Linear, 700, 90_000, "days") {
+		maxProfit.Large(t, problem.Repeat(size/3, 0, 1_000, 500)).Returns(size / 3 * 1_000)
+		maxProfit.Large(t, problem.Repeat(size, 7)).Returns(0)
+	}
 }

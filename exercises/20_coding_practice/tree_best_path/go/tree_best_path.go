@@ -12,8 +12,8 @@
 // Example: `[-9, 1, 2, nil, nil, 5, 4, nil, nil, -3]` returns 11, for the path 5, 2, 4. Trees are
 // shown in level order, with `nil` for a missing child.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A tree that
-// is 80,000 levels deep must take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. The tests
+// also measure how the time grows with the depth, up to 80,000 levels. Recursion is fine.
 
 package bestpath
 

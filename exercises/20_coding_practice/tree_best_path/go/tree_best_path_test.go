@@ -47,5 +47,7 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestDeepTreeIsFastEnough(t *testing.T) {
-	maxPathSum.Large(t, problem.PathTree(problem.Repeat(80_000, 1_000), "LR")).Returns(80_000_000)
+	for _, size := range problem.Growth(t, problem.Linear, 600, 80_000, "levels") {
+		maxPathSum.Large(t, problem.PathTree(problem.Repeat(size, 1_000), "LR")).Returns(size * 1_000)
+	}
 }

@@ -10,8 +10,9 @@
 // Example: `[1, 2, 3, 4, 5]` (in level order, with `nil` for a missing child) has a diameter of 3,
 // along the path 4, 2, 1, 3.
 //
-// How it's tested: examples and random trees are checked against a brute-force solution. A tree that
-// is 80,000 levels deep must take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random trees are checked against a brute-force solution. The time
+// for a tree that is 80,000 levels deep is compared with the time for a shallow one. Recursion is
+// fine.
 
 package diameter
 

@@ -36,5 +36,7 @@ func TestMatchesBruteForceOnRandomTrees(t *testing.T) {
 }
 
 func TestDeepTreeIsFastEnough(t *testing.T) {
-	diameterOfBinaryTree.Large(t, problem.PathTree(make([]int, 80_000), "LR")).Returns(79_999)
+	for _, size := range problem.Growth(t, problem.Linear, 600, 80_000, "levels") {
+		diameterOfBinaryTree.Large(t, problem.PathTree(make([]int, size), "LR")).Returns(size - 1)
+	}
 }

@@ -10,8 +10,8 @@
 // Example: for three services, `[[1, 2], [2, 3]]` returns `true`. If you add `[1, 3]`, the result is
 // `false`.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. An input
-// with 120,000 services must take less than a second of CPU time.
+// How it's tested: examples and random inputs are checked against a brute-force solution. Cycles, a
+// star and separate pairs of up to 100,000 services show how the time grows.
 
 package bipartition
 

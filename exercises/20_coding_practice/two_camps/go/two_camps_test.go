@@ -41,11 +41,14 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestManyServicesAreFastEnough(t *testing.T) {
-	const n = 120_000
-	path := problem.Slice(n-1, func(i int) []int { return []int{i + 1, i + 2} })
-	possibleBipartition.Large(t, n, append(path, []int{1, n})).Returns(true)
-	possibleBipartition.Large(t, n, append(problem.Reversed(path), []int{2, n})).Returns(false)
-	possibleBipartition.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{1, i + 2} })).Returns(true)
-	// Each pair is a connected component of its own.
-	possibleBipartition.Large(t, n, problem.Slice(n/2, func(i int) []int { return []int{2*i + 1, 2*i + 2} })).Returns(true)
+	for _, size := range problem.Growth(t, problem.Linear, 800, 100_000, "services") {
+		n := size / 2 * 2
+		path := problem.Slice(n-1, func(i int) []int { return []int{i + 1, i + 2} })
+		possibleBipartition.Large(t, n, append(path, []int{1, n})).Returns(true)
+		possibleBipartition.Large(t, n, append(problem.Reversed(path), []int{2, n})).Returns(false)
+		possibleBipartition.Large(t, n, problem.Slice(n-1, func(i int) []int { return []int{1, i + 2} })).Returns(true)
+		// Each pair is a connected component of its own.
+		possibleBipartition.Large(t, n, problem.Slice(n/2, func(i int) []int { return []int{2*i + 1, 2*i + 2} })).Returns(true)
+	}
+
 }

@@ -10,8 +10,8 @@
 //
 // Example: `compareVersion("1.9", "1.10")` returns -1.
 //
-// How it's tested: examples and random versions are compared with a model, in both orders. Versions
-// with 300,000 components must take less than a second of CPU time.
+// How it's tested: examples and random versions are compared with a model, in both orders. The time
+// for 256,000 components is compared with the time for a thousand.
 
 package version
 

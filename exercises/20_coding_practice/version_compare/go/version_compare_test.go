@@ -50,8 +50,10 @@ func TestMatchesTheModelOnRandomVersions(t *testing.T) {
 }
 
 func TestLongVersionsAreFastEnough(t *testing.T) {
-	compareVersion.Large(t, strings.Repeat("1.", 299_999)+"2", strings.Repeat("01.", 299_999)+"3").Returns(-1)
-	long := "1." + strings.Repeat("0.", 299_998) + "1"
-	compareVersion.Large(t, "1", long).Returns(-1)
-	compareVersion.Large(t, long, "1").Returns(1)
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 256_000, "components") {
+		compareVersion.Large(t, strings.Repeat("1.", size-1)+"2", strings.Repeat("01.", size-1)+"3").Returns(-1)
+		long := "1." + strings.Repeat("0.", size-2) + "1"
+		compareVersion.Large(t, "1", long).Returns(-1)
+		compareVersion.Large(t, long, "1").Returns(1)
+	}
 }

@@ -13,8 +13,8 @@
 // Example: `[1, 2, 3, nil, 9, 4]` returns `[[2], [1, 9, 4], [3]]`. Trees are shown in level order,
 // with `nil` for a missing child.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A tree with
-// 100,000 columns must take less than a second of CPU time. Recursion is fine.
+// How it's tested: examples and random inputs are checked against a brute-force solution. The tests
+// also measure how the time grows with the number of columns. Recursion is fine.
 
 package vertical
 

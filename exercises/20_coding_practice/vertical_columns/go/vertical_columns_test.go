@@ -48,8 +48,10 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestWideTreeIsFastEnough(t *testing.T) {
-	values := problem.Ints(problem.Rand(), 100_000, -100, 100)
-	columns := slices.Collect(slices.Chunk(values, 1))
-	verticalOrder.Large(t, problem.PathTree(values, "R")).Returns(columns)
-	verticalOrder.Large(t, problem.PathTree(values, "L")).Returns(problem.Reversed(columns))
+	for rng, size := range problem.Growth(t, problem.NLogN, 800, 100_000, "columns") {
+		values := problem.Ints(rng, size, -100, 100)
+		columns := slices.Collect(slices.Chunk(values, 1))
+		verticalOrder.Large(t, problem.PathTree(values, "R")).Returns(columns)
+		verticalOrder.Large(t, problem.PathTree(values, "L")).Returns(problem.Reversed(columns))
+	}
 }

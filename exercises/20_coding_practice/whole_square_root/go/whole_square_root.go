@@ -10,7 +10,7 @@
 // Example: the results for 15, 16 and 17 are 3, 4 and 4.
 //
 // How it's tested: the tests cover small numbers, and large perfect squares and their neighbors.
-// 120,000 calls with a large number must take less than a second of CPU time.
+// They also compare the time for the largest `x` with the time for a small one.
 
 package sqrt
 

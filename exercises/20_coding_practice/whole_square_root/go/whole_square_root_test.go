@@ -31,5 +31,16 @@ func TestLargeSquaresAndTheirNeighbors(t *testing.T) {
 }
 
 func TestLargeNumberIsFastEnough(t *testing.T) {
-	mySqrt.Large(t, math.MaxInt32).Times(120_000).Returns(46_340)
+	rule := problem.Complexity{Name: "O(log x)", Work: math.Log2}
+	for _, x := range problem.Growth(t, rule, 100, math.MaxInt32, "tiles") {
+		expected := int(math.Sqrt(float64(x)))
+		problem.LargeSequence(t, "50,000 calls with that number", func(s *problem.Steps) {
+			for range 50_000 {
+				// Recording every call would take longer than the calls themselves.
+				if actual := answer.UnderTest(x); actual != expected {
+					s.Call("mySqrt", x).Equal(actual, expected)
+				}
+			}
+		})
+	}
 }

@@ -12,8 +12,8 @@
 //
 // Example: with `["cot", "cog", "dog"]`, going from `"cat"` to `"dog"` takes 4 words.
 //
-// How it's tested: examples and random inputs are checked against a brute-force solution. A slice of
-// about 25,000 words must take less than a second of CPU time.
+// How it's tested: examples and random inputs are checked against a brute-force solution. The time
+// to search 20,000 words is compared with the time for a few dozen.
 
 package ladder
 

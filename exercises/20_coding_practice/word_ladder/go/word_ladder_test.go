@@ -60,17 +60,23 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestManyWordsAreFastEnough(t *testing.T) {
-	// Three words connect two large groups that have no letters in common.
-	var words []string
-	for _, letters := range []string{"abcdefghik", "oqrstuvwxyz"} {
-		n := len(letters)
-		for i := range n * n * n * n {
-			words = append(words, string([]byte{letters[i%n], letters[i/n%n], letters[i/n/n%n], letters[i/n/n/n]}))
-		}
-	}
-	connected := problem.Shuffled(problem.Rand(), slices.Concat(words, []string{"kkko", "kkoo", "kooo"}))
-	ladderLength.Large(t, "aaaa", "zzzz", connected).Returns(11)
+	const first, second = "abcdefghik", "oqrstuvwxyz"
 
-	// Without those three words, the last word is unreachable.
-	ladderLength.Large(t, "aaaa", "zzzz", problem.Shuffled(problem.Rand(), words)).Returns(0)
+	// The two groups have no letters in common, so the last word is unreachable.
+	for rng, size := range problem.Growth(t, problem.Linear, 50, 20_000, "words") {
+		words := slices.Concat(group(first, size/2), group(second, size/2))
+		ladderLength.Large(t, "aaaa", "oooo", problem.Shuffled(rng, words)).Returns(0)
+	}
+
+	// Three words connect the groups.
+	words := slices.Concat(group(first, 10_000), group(second, 14_641), []string{"kkko", "kkoo", "kooo"})
+	ladderLength.Large(t, "aaaa", "zzzz", problem.Shuffled(problem.Rand(), words)).Returns(11)
+}
+
+// group returns the first count words of four of these letters, all of which are connected.
+func group(letters string, count int) []string {
+	n := len(letters)
+	return problem.Slice(count, func(i int) string {
+		return string([]byte{letters[i%n], letters[i/n%n], letters[i/n/n%n], letters[i/n/n/n]})
+	})
 }

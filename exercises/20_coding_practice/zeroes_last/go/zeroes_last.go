@@ -10,8 +10,8 @@
 //
 // Example: `[0, 5, 0, 0, 3, 8]` becomes `[5, 3, 8, 0, 0, 0]`.
 //
-// How it's tested: examples and random slices are compared with a filtered copy. A slice of 500,000
-// values must take less than a second of CPU time.
+// How it's tested: examples and random slices are compared with a filtered copy. The time for
+// 256,000 values is compared with the time for a thousand.
 
 package zeroes
 

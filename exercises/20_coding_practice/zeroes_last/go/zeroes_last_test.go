@@ -35,6 +35,8 @@ func TestMatchesAFilteredCopyOnRandomSlices(t *testing.T) {
 }
 
 func TestLongSliceIsFastEnough(t *testing.T) {
-	zeros, values := make([]int, 250_000), problem.Range(1, 250_001)
-	moveZeroes.Large(t, slices.Concat(zeros, values)).Returns(slices.Concat(values, zeros))
+	for _, size := range problem.Growth(t, problem.Linear, 1_000, 256_000, "values") {
+		zeros, values := make([]int, size/2), problem.Range(1, size/2+1)
+		moveZeroes.Large(t, slices.Concat(zeros, values)).Returns(slices.Concat(values, zeros))
+	}
 }
