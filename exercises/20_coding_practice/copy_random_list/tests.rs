@@ -90,7 +90,7 @@ fn solves_the_example() {
     expect(
         format_args!("copying {entries:?}, as (value, index of random)"),
         vec![(7, None), (8, Some(2)), (9, Some(0))],
-        || copy(&entries, 0),
+        || copy(&entries, 0, copy_list),
     );
 }
 

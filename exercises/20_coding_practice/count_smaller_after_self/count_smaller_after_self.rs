@@ -12,7 +12,7 @@
 //! Example: the result for `[4, 7, 4, 1, 6]` is `[1, 3, 1, 0, 0]`.
 //!
 //! How it's tested: the tests cover all lists of up to seven elements with three possible values,
-//! and comparison counts for 10,000 elements in four different orders. The time for 256,000
+//! and comparison counts for 10,000 elements in four different orders. The time for 200,000
 //! elements is compared with the time for a short list.
 
 use std::fmt::Debug;

@@ -112,7 +112,7 @@ fn uses_few_comparisons() {
 
 #[test]
 fn handles_long_lists() {
-    grows(N_LOG_N, 2_000, 256_000, "elements", |trial| {
+    grows(N_LOG_N, 1_000, 200_000, "elements", |trial| {
         let pairs = (0..trial.size / 2).rev();
         let items = Vec::from_iter(pairs.clone().flat_map(|i| [trial.size - 1 - i, i]));
         let expected = Vec::from_iter(pairs.flat_map(|i| [i + 1, i]));

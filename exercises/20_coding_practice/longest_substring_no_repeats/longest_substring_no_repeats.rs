@@ -15,7 +15,7 @@
 //! correct too.
 //!
 //! How it's tested: the tests cover examples; all strings of up to seven letters from `a`, `b` and
-//! `c`, checked against all ranges; operation counts for 20,000 elements; and the time for up to
+//! `c`, checked against all ranges; operation counts for 4,000 elements; and the time for up to
 //! 100,000 elements, compared with the time for a short list.
 
 use std::fmt::Debug;

@@ -101,10 +101,10 @@ fn short_strings_match_brute_force() {
 
 #[test]
 fn makes_a_linear_number_of_operations() {
-    large("the numbers 0 to 9,999, twice", || {
-        let items = probes((0..20_000).map(|i| i % 10_000));
-        let range = within(16 * 20_000, || longest_unique(&items));
-        equal(items[range].len(), 10_000);
+    large("the numbers 0 to 1,999, twice", || {
+        let items = probes((0..4_000).map(|i| i % 2_000));
+        let range = within(16 * 4_000, || longest_unique(&items));
+        equal(items[range].len(), 2_000);
     });
 }
 

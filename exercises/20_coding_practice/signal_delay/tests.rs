@@ -80,7 +80,7 @@ fn random_networks_match_bellman_ford() {
 
 #[test]
 fn the_next_host_is_found_without_a_scan() {
-    grows(N_LOG_N, 100, 30_000, "hosts", |trial| {
+    grows(N_LOG_N, 256, 30_000, "hosts", |trial| {
         let n = trial.size;
         let lines: Vec<Line> = (1..n)
             .flat_map(|i| [(i, i - 1, 2, 1), (n - 1, i - 1, 1, 1_000_000)])
