@@ -179,7 +179,12 @@ fn reading_long_articles_takes_about_as_much_memory_as_reading_short_ones() {
     let limit = short.max(NOISE_KIB) * MARGIN;
     let long = growth(&service, &readers, 1_000_000, limit);
     service.note("Publish and open many articles, as the report describes.");
-    println!("Measured growth: {short} KiB with short articles, {long} KiB with long ones.");
+    ticket::report(
+        &format!(
+            "memory grew by {short} KiB with short articles, and by {long} KiB with long ones."
+        ),
+        &[],
+    );
     if long > limit {
         service.fail("memory grows over 5 times as much with long articles as with short ones");
     }

@@ -106,7 +106,8 @@ fn average_cost(service: &Service, revision: impl Fn(u32) -> String) -> Duration
     spent / requests
 }
 
-fn expect_similar_cost(service: &Service, text: &str, expected: Duration, about: &str) {
+/// Returns the CPU time that checking `text` took.
+fn expect_similar_cost(service: &Service, text: &str, expected: Duration, about: &str) -> Duration {
     let cost = cost_of_checking(service, text, expected * MARGIN);
     if cost > expected * MARGIN {
         println!(
@@ -117,6 +118,7 @@ fn expect_similar_cost(service: &Service, text: &str, expected: Duration, about:
             "{about} takes over 5 times as much CPU time per word as a short one"
         ));
     }
+    cost
 }
 
 #[test]
@@ -193,8 +195,21 @@ fn a_long_draft_is_checked_in_full_at_a_similar_cost_per_word() {
     service.checkpoint();
     service.note("Send a long draft, as the report describes.");
 
-    let check_in_full = |text: &str, sections, about| {
-        expect_similar_cost(&service, text, short_cost * sections / SHORT, about);
+    let mut figures = vec![
+        ["Draft", "CPU time", "As short drafts"]
+            .map(String::from)
+            .to_vec(),
+    ];
+    let mut measure = |text: &str, expected: Duration, about: &str| {
+        let cost = expect_similar_cost(&service, text, expected, about);
+        figures.push(vec![
+            about.into(),
+            format!("{} ms", cost.as_millis()),
+            format!("{} ms", expected.as_millis()),
+        ]);
+    };
+    let mut check_in_full = |text: &str, sections, about| {
+        measure(text, short_cost * sections / SHORT, about);
         let request = check(&service, text).about(&format!("with {about}"));
         request.send().expect_status(200)
     };
@@ -228,10 +243,13 @@ fn a_long_draft_is_checked_in_full_at_a_similar_cost_per_word() {
     service.note(&format!(
         "Send a draft that repeats \"utilize\" {MANY_WORDS} times on one line."
     ));
-    expect_similar_cost(
-        &service,
+    measure(
         &repetition(MANY_WORDS, 0),
         short_cost * MANY_WORDS / FEW_WORDS,
         "a long draft with a suggestion for every word",
+    );
+    ticket::report(
+        "the CPU time now grows in proportion to the draft.",
+        &figures,
     );
 }
