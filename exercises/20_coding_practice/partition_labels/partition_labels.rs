@@ -17,7 +17,7 @@
 //!
 //! How it's tested: the tests cover examples; all lists of up to seven elements with three possible
 //! labels, checked by testing every split point; operation counts for 20,000 elements; and the time
-//! for up to 60,000 elements, compared with the time for a short list.
+//! for up to 100,000 elements, compared with the time for a short list.
 
 use std::fmt::Debug;
 use std::hash::Hash;

@@ -99,7 +99,7 @@ fn uses_linear_time() {
 
 #[test]
 fn does_not_walk_the_range_of_each_label() {
-    grows(LINEAR, 480, 60_000, "labels", |trial| {
+    grows(LINEAR, 800, 100_000, "labels", |trial| {
         let half = trial.size / 2;
         let nested = Vec::from_iter((0..half).chain((0..half).rev()));
 
@@ -110,5 +110,9 @@ fn does_not_walk_the_range_of_each_label() {
             let parts = trial.time(input, || partition_labels(&labels));
             same_items(&parts, std::slice::from_ref(&(0..2 * half)));
         }
+
+        let labels = Vec::from_iter(0..trial.size);
+        let parts = trial.time("distinct labels", || partition_labels(&labels));
+        same_items(&parts, &Vec::from_iter(labels.iter().map(|&i| i..i + 1)));
     });
 }

@@ -36,7 +36,7 @@ class Tests(TestCase):
             chars[i : i + 2] = chars[i : i + 2][::-1]
             check("".join(chars), expected=brute_force("".join(chars)))
 
-    @grows(LINEAR, 3_000, 384_000, "brackets")
+    @grows(LINEAR, 4_000, 2_000_000, "brackets")
     def test_deep_nesting_is_fast_enough(self, rng, size):
         s = "([{" * (size // 6) + "}])" * (size // 6)
         check(s, expected=True, scenario="([{([{ ... }])}])")

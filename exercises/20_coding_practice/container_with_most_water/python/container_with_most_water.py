@@ -5,13 +5,13 @@ them, remove the rest, and fill the space between the two with water. Return the
 area.
 
 1. The area is the distance between the two walls times the height of the shorter one.
-2. There are 2 to 100,000 walls with heights between 0 and 10,000.
+2. There are 2 to 256,000 walls with heights between 0 and 10,000.
 3. Use O(n) time. Trying every pair is too slow.
 
 Example: `maxArea([3, 9, 2, 8, 5])` returns 16, for the walls of heights 9 and 8.
 
 How it's tested: examples and random lists are checked against a brute-force solution. The time for
-32,000 walls is compared with the time for a short row.
+256,000 walls is compared with the time for a short row.
 """
 
 # ruff: noqa: F403, F405, RUF100

@@ -21,9 +21,9 @@ class Tests(TestCase):
             pairs = combinations(range(size), 2)
             check(height, expected=max(min(height[i], height[j]) * (j - i) for i, j in pairs))
 
-    @grows(LINEAR, 256, 32_000, "walls")
+    @grows(LINEAR, 1_000, 256_000, "walls")
     def test_large_list_is_fast_enough(self, rng, size):
-        slope = [i // 2 for i in range(size // 2)]
+        slope = [i // 13 for i in range(size // 2)]
         area = max(height * (2 * (len(slope) - i) - 1) for i, height in enumerate(slope))
         check(slope + slope[::-1], expected=area, scenario="heights that rise toward the middle")
-        check([10_000] * size, expected=10_000 * (size - 1))
+        check([10_000] * (size // 8), expected=10_000 * (size // 8 - 1))

@@ -47,7 +47,7 @@ func TestMatchesBruteForceOnRandomInputs(t *testing.T) {
 }
 
 func TestLargeMatrixIsFastEnough(t *testing.T) {
-	for _, size := range problem.Growth(t, problem.Linear, 400, 4_000_000, "cells") {
+	for _, size := range problem.Growth(t, problem.Linear, 2_500, 4_000_000, "cells") {
 		side := int(math.Sqrt(float64(size)))
 		matrix := problem.Grid(problem.Repeat(side, strings.Repeat("1", side))...)
 		occupied := side * 19 / 20

@@ -40,7 +40,7 @@ func TestMatchesTheModelOnRandomTimes(t *testing.T) {
 }
 
 func TestManyCallsAreFastEnough(t *testing.T) {
-	for _, size := range problem.Growth(t, problem.ConstantPerCall, 50, 256_000, "calls") {
+	for _, size := range problem.Growth(t, problem.ConstantPerCall, 150, 256_000, "calls") {
 		problem.LargeSequence(t, "one call to Ping per millisecond", func(s *problem.Steps) {
 			counter := answer.Constructor()
 			for now := 1; now <= size; now++ {
@@ -51,5 +51,4 @@ func TestManyCallsAreFastEnough(t *testing.T) {
 			}
 		})
 	}
-
 }

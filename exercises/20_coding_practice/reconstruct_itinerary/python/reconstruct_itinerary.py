@@ -6,14 +6,14 @@ A traveler has a pile of one-way tickets and has forgotten their order. Each tic
 1. The itinerary starts at `"JFK"` and uses every ticket exactly once. At least one such itinerary
    exists.
 2. If several itineraries are possible, return the lexicographically smallest list.
-3. There are 1 to 20,000 tickets, and some may be identical. Airports have three uppercase letters.
+3. There are 1 to 30,000 tickets, and some may be identical. Airports have three uppercase letters.
 4. Use O(n log n) time for n tickets.
 
 Example: `[["JFK", "BOS"], ["JFK", "SEA"], ["SEA", "JFK"]]` returns `["JFK", "SEA", "JFK", "BOS"]`.
 Flying to BOS first would leave two tickets unused.
 
 How it's tested: examples and random inputs are checked against a brute-force solution. The time for
-16,000 tickets is compared with the time for about a hundred. Recursion is fine.
+30,000 tickets is compared with the time for a few hundred. Recursion is fine.
 """
 
 # ruff: noqa: F403, F405, RUF100

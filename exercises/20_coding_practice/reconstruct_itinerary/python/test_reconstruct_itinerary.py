@@ -1,4 +1,5 @@
 from itertools import islice, product
+from string import ascii_uppercase
 
 from practice import N_LOG_N, Problem, TestCase, cases, grows
 
@@ -47,8 +48,9 @@ class Tests(TestCase):
         route = ["JFK", "SEA", "JFK", "AAA", *trips]
         check(tickets_for(route)[::-1], expected=route, seconds=1)
 
-    @grows(N_LOG_N, 100, 16_000, "tickets")
+    @grows(N_LOG_N, 256, 30_000, "tickets")
     def test_many_tickets_are_fast_enough(self, rng, size):
-        codes = map("".join, islice(product("BCDEFGHILMNOPQRSTUVW", repeat=3), size // 2))
+        letters = ascii_uppercase.replace("J", "")
+        codes = map("".join, islice(product(letters, repeat=3), 1, size // 2))
         route = [airport for code in codes for airport in ("JFK", code)] + ["JFK", "AAA"]
         check(tickets_for(route)[::-1], expected=route, scenario="round trips from JFK")

@@ -6,7 +6,7 @@ the list in place so that opponents are next to each other. Don't return anythin
 1. The new order is the first node, the last node, the second node, the second to last node, and so
    on, until every node has been used once.
 2. Relink the existing nodes instead of changing their values or creating new ones.
-3. The list has 1 to 20,000 nodes, with values between 1 and 1,000 that may repeat.
+3. The list has 1 to 160,000 nodes, with values between 1 and 1,000 that may repeat.
 4. Use O(n) time. Aim for O(1) extra space.
 
 Example: `1 -> 2 -> 3 -> 4 -> 5` becomes `1 -> 5 -> 2 -> 4 -> 3`. The tests show it as

@@ -45,7 +45,7 @@ class Tests(TestCase):
             values = rng.choices(range(1, 9), k=size)
             check(linked(values), expected=reordered(values))
 
-    @grows(LINEAR, 32, 16_000, "nodes")
+    @grows(LINEAR, 1_000, 160_000, "nodes")
     def test_long_list_is_fast_enough(self, rng, size):
         values = [i % 1_000 + 1 for i in range(size)]
         check(linked(values), expected=reordered(values))
