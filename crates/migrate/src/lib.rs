@@ -5,6 +5,7 @@
 //! stays as it is.
 
 #[cfg(test)]
+#[path = "../../workspace/src/fixture/hello.rs"]
 mod fixture;
 mod git_rules;
 mod go_tickets;

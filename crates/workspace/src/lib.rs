@@ -27,7 +27,7 @@ mod fixture;
 mod working_copy;
 mod workspace;
 
-// `fixture::learner` is also part of the `watch` crate's tests, so it uses this crate's public name.
+// The fixtures are also part of other crates' tests, so they use this crate's public name.
 #[cfg(test)]
 extern crate self as backlings_workspace;
 

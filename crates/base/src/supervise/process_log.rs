@@ -13,6 +13,7 @@ use std::time::Instant;
 use super::error::SuperviseError;
 use super::job::Job;
 use super::outcome::Outcome;
+use crate::text::mentions_any;
 
 const REDACTED: &str = "***";
 
@@ -167,8 +168,7 @@ fn redact_setting(arg: &str) -> String {
 }
 
 fn is_secret(name: &str) -> bool {
-    let name = name.to_lowercase();
-    SECRET_WORDS.iter().any(|word| name.contains(word))
+    mentions_any(name, &SECRET_WORDS)
 }
 
 fn shorten(mut arg: String) -> String {

@@ -88,6 +88,12 @@ pub fn has_word(code: &str, identifier: &str) -> bool {
     code.contains(identifier) && code.split(is_word_break).any(|word| word == identifier)
 }
 
+/// Returns whether `text`, in any case, contains one of the lowercase `phrases`.
+pub fn mentions_any(text: &str, phrases: &[&str]) -> bool {
+    let text = text.to_lowercase();
+    phrases.iter().any(|phrase| text.contains(phrase))
+}
+
 #[cfg(test)]
 mod tests {
     use std::time::Duration;

@@ -1,6 +1,6 @@
 //! Classifies a line of a service's log by its words.
 
-use backlings_base::text::has_word;
+use backlings_base::text::{has_word, mentions_any};
 use backlings_judge::markers;
 
 use super::structured;
@@ -28,7 +28,7 @@ const ROUTINE: [&str; 11] = [
 
 /// Returns whether a line mentions an error, even inside a name such as `KeyError`.
 pub(super) fn is_error(line: &str) -> bool {
-    has_any(line, &ERROR_WORDS)
+    mentions_any(line, &ERROR_WORDS)
 }
 
 /// Returns whether a line has a whole word that marks a warning or an error.
@@ -39,11 +39,11 @@ pub fn is_problem(line: &str) -> bool {
 }
 
 pub(super) fn is_routine(line: &str) -> bool {
-    has_any(line, &ROUTINE) && !structured::has_error(line)
+    mentions_any(line, &ROUTINE) && !structured::has_error(line)
 }
 
 pub fn announces_address(line: &str) -> bool {
-    has_any(line, &["listening", "running on "])
+    mentions_any(line, &["listening", "running on "])
 }
 
 /// Returns whether a line looks like a debugging print, as opposed to a server's own logging, which
@@ -52,11 +52,6 @@ pub fn is_print(line: &str) -> bool {
     let is_time = |it: &[u8]| matches!(it, [b':', b'0'..=b'5', b'0'..=b'9', b':', b'0'..=b'5']);
     let has_time = line.as_bytes().windows(5).any(is_time);
     !line.trim().is_empty() && !has_time && !announces_address(line)
-}
-
-fn has_any(line: &str, words: &[&str]) -> bool {
-    let line = line.to_lowercase();
-    words.iter().any(|word| line.contains(word))
 }
 
 #[cfg(test)]

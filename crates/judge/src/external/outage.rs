@@ -1,5 +1,7 @@
 //! Explains why a third-party program ended or didn't start. That is never the learner's failure.
 
+use backlings_base::text::mentions_any;
+
 use crate::EnvironmentError;
 
 const SHOWN_LINES: usize = 5;
@@ -35,18 +37,13 @@ pub(crate) fn cause(log: &str) -> Vec<&str> {
     let messages = Vec::from_iter(before_stack.filter(|line| is_message(line)));
 
     let end = &messages[messages.len().saturating_sub(SHOWN_LINES)..];
-    let first_error = end.iter().position(|line| is_error(line));
+    let first_error = end.iter().position(|line| mentions_any(line, &ERROR_WORDS));
     end[first_error.unwrap_or(0)..].to_vec()
 }
 
 /// Python and Java indent their stack frames.
 fn is_message(line: &str) -> bool {
     line.starts_with(|first: char| !first.is_whitespace())
-}
-
-fn is_error(line: &str) -> bool {
-    let line = line.to_lowercase();
-    ERROR_WORDS.iter().any(|word| line.contains(word))
 }
 
 #[cfg(test)]

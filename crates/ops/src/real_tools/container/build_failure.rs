@@ -1,5 +1,7 @@
 //! Tells a build that failed because of the machine from one that failed because of its Dockerfile.
 
+use backlings_base::text::mentions_any;
+
 /// Lowercase messages of a registry that has no such image. Any other failure to pull one is the
 /// machine's, whatever it says.
 const UNKNOWN_IMAGE: [&str; 7] = [
@@ -53,7 +55,6 @@ enum Phase {
 /// and `end` is the part that is shown.
 pub(super) fn machine_problem(output: &str, end: &str) -> Option<&'static str> {
     let output = output.to_lowercase();
-    let end = end.to_lowercase();
 
     let last_error = output.lines().rfind(|line| line.starts_with("error"));
     let error = last_error
@@ -62,23 +63,19 @@ pub(super) fn machine_problem(output: &str, end: &str) -> Option<&'static str> {
 
     let last_step = output.lines().rev().find_map(step);
     let phase = match last_step.map_or(Phase::Other, phase_of) {
-        Phase::Other if has_any(error, &PULLING) => Phase::Pull,
+        Phase::Other if mentions_any(error, &PULLING) => Phase::Pull,
         phase => phase,
     };
 
     match phase {
-        Phase::Pull if has_any(error, &UNKNOWN_IMAGE) => None,
+        Phase::Pull if mentions_any(error, &UNKNOWN_IMAGE) => None,
         Phase::Pull => Some("the build couldn't pull an image that it needs"),
         Phase::Engine => Some("the container engine couldn't start or finish the build"),
-        Phase::Run | Phase::Other if has_any(&end, &MACHINE_PROBLEMS) => {
+        Phase::Run | Phase::Other if mentions_any(end, &MACHINE_PROBLEMS) => {
             Some("the build couldn't download or store something that it needs")
         }
         Phase::Run | Phase::Other => None,
     }
-}
-
-fn has_any(text: &str, signs: &[&str]) -> bool {
-    signs.iter().any(|sign| text.contains(sign))
 }
 
 /// Returns the step that a lowercase line names. BuildKit repeats the failed step at the end, as in

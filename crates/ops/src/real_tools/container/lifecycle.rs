@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use backlings_base::logging::LogError as _;
+use backlings_base::text::mentions_any;
 use backlings_course::{ContainerCheck, ContentHash};
 use backlings_judge::EnvironmentError;
 use backlings_judge::external::free_ports;
@@ -206,8 +207,7 @@ fn run_options(check: &ContainerCheck, published: u16, port: u16) -> Vec<String>
 fn is_gone_after(removal: &Step) -> bool {
     const MISSING: [&str; 3] = ["no such container", "no such image", "image not known"];
 
-    let output = removal.output.to_lowercase();
-    removal.passed || MISSING.iter().any(|it| output.contains(it))
+    removal.passed || mentions_any(&removal.output, &MISSING)
 }
 
 /// Returns whether a container failed to start because of its `CMD`, `ENTRYPOINT` or `USER`.
