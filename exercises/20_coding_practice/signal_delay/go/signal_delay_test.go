@@ -63,5 +63,4 @@ func TestLargeNetworkIsFastEnough(t *testing.T) {
 		}
 		networkDelayTime.Large(t, links, n, 1).Returns(n - 1)
 	}
-
 }

@@ -50,5 +50,4 @@ func TestManyServicesAreFastEnough(t *testing.T) {
 		// Each pair is a connected component of its own.
 		possibleBipartition.Large(t, n, problem.Slice(n/2, func(i int) []int { return []int{2*i + 1, 2*i + 2} })).Returns(true)
 	}
-
 }
