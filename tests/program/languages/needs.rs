@@ -85,6 +85,7 @@ fn deep_python_check_skips_what_needs_rust_if_that_is_missing() {
     std::fs::create_dir(&bin).unwrap();
     std::os::unix::fs::symlink(python.trim(), bin.join("python3")).unwrap();
     // The filter also matches trie_autocomplete, which only exists in Rust.
+    project.stdout_of(&["show", "trie_autocomplete"]);
     let mut check = project.command(&["check", "topic=data_structures", "trie"]);
     let output = check.env("PATH", &bin).output().unwrap();
     assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));

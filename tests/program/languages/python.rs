@@ -488,7 +488,7 @@ fn deep_python_is_graded_only_on_request() {
     };
     assert_has_all(
         &verdicts(&[]),
-        &["ada,double,not_begun", "bob,double,missing"],
+        &["ada,double,missing", "bob,double,missing"],
     );
     let python = verdicts(&["--language", "python"]);
     assert_has_all(
