@@ -11,7 +11,7 @@ Compound growth over many periods raises a number to a huge power. Return `x` to
 Example: `myPow(2.0, 11)` returns 2048.0, and `myPow(2.0, -3)` returns 0.125.
 
 How it's tested: examples and random inputs must be within 0.00001 of `x**n`. An exponent of 2^31 -
-1 must take less than 0.25 seconds of CPU time, and your source code is checked for rule 4.
+1 is far too large for a loop over it, and your source code is checked for rule 4.
 """
 
 # ruff: noqa: F403, F405, RUF100
