@@ -42,4 +42,4 @@ class Tests(TestCase):
 
     def test_many_duplicates_are_fast_enough(self):
         rows = [[(i == a) + 2 * (i == b) for i in range(12)] for a, b in permutations(range(12), 2)]
-        limited.check([0, 0, 2, 0, 0, 0, 1, 0, 0, 0, 0, 0], expected=any_order(rows), seconds=1)
+        limited.check([0, 2, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0], expected=any_order(rows), seconds=1)
