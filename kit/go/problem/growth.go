@@ -131,7 +131,7 @@ func (g growth) costs(small int) []float64 {
 	var byCall [][]float64
 	// No two inputs are the same, because a cache or the branch predictor would remember them.
 	for size := small; size < small+smallInputs; size++ {
-		// With the collector off, every allocation would pay for a page fault, and hide a mistake that allocates.
+		// Reusing memory avoids page faults, which would inflate the limit for an answer that allocates a lot.
 		runtime.GC()
 		var sample trial
 		g.run(size, &sample)
