@@ -4,6 +4,7 @@ use backlings_base::exit::Exit;
 use backlings_base::logging::LogError;
 use backlings_base::text::wrap;
 use backlings_course::Language;
+use backlings_judge::external::known_versions;
 use backlings_ui::{Mark, Style, Tone, invocation, output};
 use serde::Serialize;
 
@@ -41,6 +42,9 @@ fn findings(global: &Global) -> Vec<Finding> {
     let cwd = std::env::current_dir().unwrap_or_default();
     let workspace = find_workspace(global, &cwd);
     let workspace = workspace.as_ref();
+    if let Some(workspace) = workspace {
+        known_versions::forget(&workspace.cache_dir());
+    }
     let course = open::course(global).log_error("loading the course");
 
     let open_result = workspace.map(|_| open::context(global).map(|it| it.into_inner()));
@@ -95,13 +99,7 @@ fn lines(findings: &[Finding]) -> Vec<String> {
         }
         if !finding.commands.is_empty() {
             // The terminal wraps these lines, so that they can be copied.
-            lines.push(format!(
-                "    {}",
-                finding.commands.join(
-                    " &&
-    "
-                )
-            ));
+            lines.push(format!("    {}", finding.commands.join(" &&\n    ")));
         }
     }
 

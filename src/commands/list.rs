@@ -52,7 +52,7 @@ pub(crate) fn run(
 /// Lists the course as a new learner would get it, and creates nothing. `roadmap=NAME` chooses the
 /// roadmap that the weeks belong to.
 fn preview(global: &Global, filters: &[String], all: bool) -> anyhow::Result<()> {
-    backlings_judge::keep_inventory(None);
+    backlings_judge::keep_inventory();
     let mut course = load_course::from_options(global)?;
     let mut progress = Progress::default();
     course.select_languages(|exercise| progress.languages.version_of(exercise));

@@ -50,6 +50,11 @@ impl Workspace {
         StatePaths::of(&self.state())
     }
 
+    /// Returns the directory of the files that can be deleted at any time.
+    pub fn cache_dir(&self) -> PathBuf {
+        self.state().join("cache")
+    }
+
     pub fn state_dir(&self) -> StateDir {
         StateDir(self.state())
     }

@@ -121,7 +121,7 @@ fn open(dir: Option<&Path>) -> anyhow::Result<Course> {
 }
 
 fn open_official(workspace: &Workspace) -> anyhow::Result<Course> {
-    let cache_dir = workspace.state().join("cache");
+    let cache_dir = workspace.cache_dir();
     let course = Course::from_bundle_cached(official::bundle(), &cache_dir)?;
     report_unknown_steps(&course);
     Ok(course.with_advice_from(official::bundle()))

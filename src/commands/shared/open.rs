@@ -8,6 +8,7 @@ use backlings_base::logging::LogError;
 use backlings_base::paths;
 use backlings_course::Course;
 use backlings_judge::Invocation;
+use backlings_judge::external::known_versions;
 use backlings_progress::Store;
 use backlings_ui::{invocation, output};
 use backlings_workspace::projects::{self, TicketRepository};
@@ -55,7 +56,7 @@ pub(crate) fn is_workspace_chosen(global: &Global) -> anyhow::Result<bool> {
 /// Like [`context`], for a command that prints a report on many exercises and then exits.
 pub(crate) fn for_report(global: &Global) -> anyhow::Result<Opened> {
     let opened = context(global)?;
-    backlings_judge::keep_inventory(Some(&opened.workspace.state().join("cache")));
+    backlings_judge::keep_inventory();
     Ok(opened)
 }
 
@@ -156,6 +157,7 @@ fn repair_manifests(context: &Context) {
 
 fn open_store(workspace: &Workspace) -> anyhow::Result<Store> {
     log::info!("workspace: {}", workspace.root().display());
+    known_versions::keep_in(&workspace.cache_dir());
 
     // Even the first notices can name files.
     if let Ok(dir) = current_dir() {

@@ -93,6 +93,26 @@ fn a_lab_without_its_server_is_skipped() {
 }
 
 #[test]
+fn a_server_is_asked_for_its_version_once_until_doctor_finds_it_broken() {
+    let project = project();
+    let (calls, broken) = (bin(&project).join("calls"), bin(&project).join("broken"));
+    let script = format!("echo >>{calls:?}; [ ! -e {broken:?} ] && echo v=7.0.0");
+    write_script(&bin(&project).join("redis-server"), &script);
+
+    project.solve("first");
+    for _ in 0..2 {
+        let (code, text) = run(&project, &["run", "first"]);
+        assert_eq!(code, 0, "{text}");
+    }
+    assert_eq!(fs::read_to_string(&calls).unwrap().lines().count(), 1);
+
+    write(&broken, "");
+    run(&project, &["doctor"]);
+    let listed = &run_json(&project, &["list"])["exercises"][1];
+    assert_eq!(listed["skipped"], true);
+}
+
+#[test]
 fn watch_mode_advances_past_a_lab_without_its_server() {
     let project = project();
     let watch = Terminal::run(&project.workspace(), command(&project, &["watch"]));

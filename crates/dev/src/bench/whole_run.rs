@@ -133,7 +133,7 @@ fn filter_for_previous_revision(stage: &Exercise) -> Option<&str> {
 
 /// Builds a stage's tests, unless this binary has done so for an earlier benchmark.
 fn build_once(contender: &Contender, stage: &Exercise) -> anyhow::Result<()> {
-    let stamps = contender.workspace().state().join("cache").join("bench");
+    let stamps = contender.workspace().cache_dir().join("bench");
     let stamp = stamps.join(&stage.name);
     let binary_time = fs_util::modified(contender.program());
 

@@ -4,6 +4,7 @@ pub mod daemon;
 pub(crate) mod env;
 pub mod install;
 pub(crate) mod inventory;
+pub mod known_versions;
 pub mod line_buffer;
 pub(crate) mod outage;
 pub mod tool;

@@ -5,7 +5,7 @@ use std::process::{Command, Output};
 
 use backlings_base::supervise::{self, User};
 
-use crate::external::inventory;
+use crate::external::known_versions;
 use crate::external::outage::cause;
 use crate::external::tool::{Program, Tool, Version};
 
@@ -15,7 +15,7 @@ pub(super) fn version(
     tool: &Tool,
     user: Option<User>,
 ) -> Result<Option<Version>, String> {
-    inventory::version(&program.path, || {
+    known_versions::of(&program.path, || {
         let output = run(&program.path, tool.version_args, tool.env, user)?;
         Ok(Version::find(&String::from_utf8_lossy(&output.stdout)))
     })

@@ -139,7 +139,7 @@ pub(crate) fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> 
     matches!(exercise.kind, ExerciseKind::Files) && has_decoder(course, exercise)
 }
 
-/// Returns whether the tests have `kit/learner-files`, which also decodes UTF-16.
+/// Returns whether the tests have `kit/testing/learner-files`, which also decodes UTF-16.
 pub fn has_decoder(course: &Course, exercise: &Exercise) -> bool {
     let crates = &course.group(exercise).crates;
     crates.iter().any(|it| it == "learner_files")

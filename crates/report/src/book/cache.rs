@@ -11,9 +11,7 @@ use backlings_workspace::Workspace;
 /// Returns a directory in the workspace's cache if there is a workspace, and otherwise in the user's.
 pub fn dir(workspace: Option<&Workspace>) -> anyhow::Result<PathBuf> {
     if let Some(workspace) = workspace {
-        return Ok(std::path::absolute(
-            workspace.state().join("cache").join("book"),
-        )?);
+        return Ok(std::path::absolute(workspace.cache_dir().join("book"))?);
     }
 
     let cache = ["XDG_CACHE_HOME", "LOCALAPPDATA"]

@@ -58,5 +58,5 @@ pub(crate) fn cache_failing_part(copy: WorkingCopy<'_>, verdict: &Verdict, progr
 }
 
 fn cache_path(workspace: &Workspace) -> PathBuf {
-    workspace.state().join("cache").join("failing_parts.json")
+    workspace.cache_dir().join("failing_parts.json")
 }

@@ -30,7 +30,7 @@ impl CloneEdit {
 
     /// Records that the learner is being asked about this edit. Returns `false` if they already were.
     pub fn mark_as_offered(&self, workspace: &Workspace) -> bool {
-        let dir = workspace.state().join("cache").join("clone-edits");
+        let dir = workspace.cache_dir().join("clone-edits");
         let path = dir.join(self.version.version_key());
         let hash = ContentHash::of(files::snapshot_entries(&self.files)).to_string();
         !Contents::of(&path).is(hash.as_bytes()) && write(&path, hash).is_ok()

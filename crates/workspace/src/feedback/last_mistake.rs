@@ -70,7 +70,7 @@ pub fn known_mistake(copy: WorkingCopy<'_>, mark_shown: bool) -> Option<KnownMis
 }
 
 fn mistakes_path(workspace: &Workspace) -> PathBuf {
-    workspace.state().join("cache").join("misconceptions.json")
+    workspace.cache_dir().join("misconceptions.json")
 }
 
 /// Loads the cache, moving any entry under a former name of `exercise` to its current name.

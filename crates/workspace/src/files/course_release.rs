@@ -108,7 +108,7 @@ pub fn is_newer_than(workspace: &Workspace, course: &Course) -> bool {
 /// overwrite the newer kit.
 pub(crate) fn build_dir(workspace: &Workspace, course: &Course) -> PathBuf {
     if is_newer_than(workspace, course) {
-        workspace.state().join("cache").join("older")
+        workspace.cache_dir().join("older")
     } else {
         workspace.state()
     }

@@ -118,7 +118,7 @@ fn save_and_write(
 
 /// Returns where the checksum of a file, or the checksums of a directory, are stored.
 pub(crate) fn checksum_path(workspace: &Workspace, path: &str) -> PathBuf {
-    workspace.state().join("cache").join("checksums").join(path)
+    workspace.cache_dir().join("checksums").join(path)
 }
 
 /// Returns the hash of a file's contents. Evidence can be too large to read back, so such a

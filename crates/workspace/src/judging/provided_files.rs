@@ -96,7 +96,7 @@ fn restore_provided_file(
 
 /// Returns a one-time warning if the file system doesn't support locks.
 fn filesystem_warning(workspace: &Workspace) -> Option<String> {
-    let marker = workspace.state().join("cache").join("told-of-locks");
+    let marker = workspace.cache_dir().join("told-of-locks");
     if marker.exists() || locks_work(&workspace.state_paths().lock) {
         return None;
     }

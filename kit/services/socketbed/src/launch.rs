@@ -24,7 +24,6 @@ pub(crate) struct Setting {
 pub struct Launch {
     pub(crate) name: String,
     pub(crate) settings: Vec<Setting>,
-    pub(crate) preparation: Vec<String>,
     pub(crate) data_dir: TempDir,
     pub(crate) log: Log,
     port: Arc<Port>,
@@ -48,7 +47,6 @@ impl Launch {
         Self {
             name: name.into(),
             settings: Vec::new(),
-            preparation: Vec::new(),
             data_dir: TempDir::create(),
             log: Log::default(),
             port: Port::reserve().into(),
@@ -92,13 +90,6 @@ impl Launch {
     /// if `shown` is empty.
     pub fn env_shown_as(mut self, name: &str, value: impl ToString, shown: impl ToString) -> Self {
         self.set(name, &value.to_string(), &shown.to_string());
-        self
-    }
-
-    /// Adds a shell command that a person has to run before `backlings serve` to reproduce a failure.
-    /// The tests don't run it.
-    pub fn reproduce_after(mut self, command: &str) -> Self {
-        self.preparation.push(command.into());
         self
     }
 

@@ -37,7 +37,6 @@ pub(crate) fn instructions(
 ) -> String {
     let mut commands = Vec::new();
     for (index, server) in transcript.servers.iter().enumerate() {
-        commands.extend(server.preparation.iter().cloned());
         if !transcript
             .events
             .iter()

@@ -53,7 +53,6 @@ pub(crate) struct ServerRecord {
     pub(crate) name: String,
     pub(crate) address: SocketAddr,
     pub(crate) settings: Vec<Setting>,
-    pub(crate) preparation: Vec<String>,
     pub(crate) process: Weak<Process>,
     pub(crate) log: Log,
     /// The log's position when this test got the server.
@@ -94,7 +93,6 @@ impl Transcript {
             name: launch.name.clone(),
             address: launch.address(),
             settings: launch.settings.clone(),
-            preparation: launch.preparation.clone(),
             process: running.map(Arc::downgrade).unwrap_or_default(),
             log: launch.log.clone(),
             log_start: launch.log.position(),

@@ -4,7 +4,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 use crate::EnvironmentError;
-use crate::external::inventory;
+use crate::external::known_versions;
 use crate::external::tool::{Program, Tool, Version, tool};
 use crate::labs::probe;
 
@@ -13,7 +13,7 @@ const JAVA: Tool = tool(&["java"], Version(17, 0, 0));
 /// Returns the first Java that can run the Kafka whose start script is `launcher`.
 pub(in crate::labs) fn find_java(launcher: &Path) -> Result<Program, EnvironmentError> {
     let candidates = JAVA.candidates_in(search_dirs(launcher).into_iter());
-    let probe = |java: &Program| inventory::version(&java.path, || ask_for_version(&java.path));
+    let probe = |java: &Program| known_versions::of(&java.path, || ask_for_version(&java.path));
 
     JAVA.first_usable("`java`", candidates, probe)
         .map_err(|error| {

@@ -5,7 +5,7 @@ use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 use crate::EnvironmentError;
-use crate::external::inventory;
+use crate::external::known_versions;
 use crate::external::tool::{Program, Tool, Version, tool};
 use crate::labs::installation::{cached, search};
 use crate::labs::probe;
@@ -47,7 +47,7 @@ pub fn installed_version(script: &Path) -> Option<Version> {
 
 pub(super) fn find_for_labs() -> Result<Program, EnvironmentError> {
     let probe = |program: &Program| {
-        inventory::version(&program.path, || {
+        known_versions::of(&program.path, || {
             let version = installed_version(&program.path);
             if version.is_none() {
                 // Either the script wraps a working Moto, or this shows what is wrong.
