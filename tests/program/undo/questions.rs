@@ -51,7 +51,7 @@ fn a_named_stage_is_reset_at_once_and_says_what_it_removed() {
 }
 
 #[test]
-fn a_reset_from_the_list_names_the_other_stage_and_keeps_its_result_in_one_row() {
+fn a_reset_from_the_list_names_the_other_stage_and_leaves_the_list_open() {
     let project = at_the_second_stage();
     let watch = terminal(&project, &["watch"]);
     watch.wait_for_text("q quit");
@@ -61,15 +61,14 @@ fn a_reset_from_the_list_names_the_other_stage_and_keeps_its_result_in_one_row()
     watch.wait_for_text("your code for two");
     watch.send("y");
     let result = "Reset one, and removed your code for two. Press u to undo.";
-    let screen = watch.wait_for("the result at the first stage", |screen| {
-        screen.contains(result) && screen.contains("stage 1/")
+    let screen = watch.wait_for("the result below the list", |screen| {
+        screen.contains(result) && screen.contains("q back")
     });
-    assert!(screen.contains("q quit"), "{screen}");
     assert!(!screen.contains("attempts"), "{screen}");
 
     watch.send("u");
     let screen = watch.wait_for_text("Undid the reset of one.");
-    assert!(screen.contains("q quit"), "{screen}");
+    assert!(screen.contains("q back"), "{screen}");
     assert!(!screen.contains("attempts"), "{screen}");
     assert_eq!(project.read_own("main.sh"), script("one mine"));
 }

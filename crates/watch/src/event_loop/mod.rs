@@ -8,6 +8,7 @@ mod clone_edit;
 mod documents;
 mod update_notice;
 
+use std::collections::VecDeque;
 use std::io::{self, Stdout, Write as _};
 use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
@@ -151,6 +152,7 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         runner,
         guard,
         messages,
+        backlog: VecDeque::new(),
         started: Instant::now(),
         installation,
         deferred: Vec::new(),
@@ -196,6 +198,8 @@ struct Watch {
     runner: EffectRunner,
     guard: WorkspaceGuard,
     messages: Receiver<Message>,
+    /// The messages that have been received, but not yet handled.
+    backlog: VecDeque<Message>,
     started: Instant,
     installation: Installation,
     /// Effects that are deferred until the screen has been drawn.
@@ -242,11 +246,8 @@ impl Watch {
         let listing = self.runner.reload(reason, current_name, reopen)?;
 
         // Results of background work refer to the old list, so they are dropped.
-        let queued_messages: Vec<Message> = self
-            .messages
-            .try_iter()
-            .filter(|message| !message.is_about_work())
-            .collect();
+        self.backlog.extend(self.messages.try_iter());
+        self.backlog.retain(|message| !message.is_about_work());
 
         self.event(Event::Listed(Box::new(listing)));
         self.screen.forget();
@@ -260,10 +261,6 @@ impl Watch {
         if self.reload.is_none() {
             let events = std::mem::take(&mut self.runner.events_after_reload);
             self.events(events);
-        }
-
-        for message in queued_messages {
-            self.handle_message(message)?;
         }
         Ok(())
     }
@@ -313,6 +310,9 @@ impl Watch {
         let next_tick = next_tick.min(Instant::now() + interval);
         self.receive_until(next_tick.min(self.runner.files.next_scan()))?;
         self.guard.check()?;
+        if self.reload.is_some() {
+            return Ok(next_tick);
+        }
 
         let now = Instant::now();
         if now >= self.runner.files.next_scan() {
@@ -327,17 +327,24 @@ impl Watch {
         Ok(now + interval)
     }
 
-    /// Waits for a message until `deadline`, and then handles all that have arrived.
+    /// Waits for a message until `deadline`, and then handles all that have arrived. Once a reload is due,
+    /// the rest wait for the new list, because the old one would take a reset's own writes for a save.
     fn receive_until(&mut self, deadline: Instant) -> anyhow::Result<()> {
-        let timeout = deadline.saturating_duration_since(Instant::now());
-        match self.messages.recv_timeout(timeout) {
-            Ok(message) => self.handle_message(message)?,
-            Err(RecvTimeoutError::Timeout) => {}
-            // This can't happen, because the runner holds a sender.
-            Err(RecvTimeoutError::Disconnected) => return Err(WatchError::Broken.into()),
+        if self.backlog.is_empty() {
+            let timeout = deadline.saturating_duration_since(Instant::now());
+            match self.messages.recv_timeout(timeout) {
+                Ok(message) => self.backlog.push_back(message),
+                Err(RecvTimeoutError::Timeout) => {}
+                // This can't happen, because the runner holds a sender.
+                Err(RecvTimeoutError::Disconnected) => return Err(WatchError::Broken.into()),
+            }
         }
 
-        while let Ok(message) = self.messages.try_recv() {
+        while self.reload.is_none() {
+            self.backlog.extend(self.messages.try_iter());
+            let Some(message) = self.backlog.pop_front() else {
+                break;
+            };
             self.handle_message(message)?;
         }
         Ok(())
