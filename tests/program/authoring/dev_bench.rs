@@ -199,10 +199,11 @@ fn slow_a_whole_run_is_compared_with_another_binary() {
 #[test]
 #[ignore = "slow tier"]
 fn slow_commands_are_timed_with_and_without_a_history() {
-    let project = TestProject::course(&["first", "second"].map(Exercise::answer));
+    // The official course begins with the warm-up, which a new workspace doesn't have.
+    let project = TestProject::course(&[]);
 
-    let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
-    let output = bench.arg("--commands").output().unwrap();
+    let mut bench = project.command(&["dev", "bench", "--quick", "--commands"]);
+    let output = bench.output().unwrap();
 
     let report = stdout(&output) + &stderr(&output);
     assert_has(&report, "list, new workspace");

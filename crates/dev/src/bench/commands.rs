@@ -113,6 +113,8 @@ fn time(contender: &Contender, args: &[&str]) -> anyhow::Result<Duration> {
 
 /// Leaves a snapshot to list, and an operation to undo.
 fn reset_an_edit(contender: &Contender, exercise: &str) -> anyhow::Result<()> {
+    // This installs the exercise if it isn't on the roadmap.
+    stdout(&mut contender.command(&["show", exercise]))?;
     fs::write(contender.main_file(exercise), "An edit.\n")?;
     stdout(&mut contender.command(&["reset", exercise]))?;
     Ok(())
