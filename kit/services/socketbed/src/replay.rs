@@ -36,7 +36,7 @@ pub(crate) fn instructions(
     details: &[(&str, String)],
 ) -> String {
     let mut commands = Vec::new();
-    for (index, server) in transcript.servers.iter().enumerate() {
+    for index in 0..transcript.servers.len() {
         if !transcript
             .events
             .iter()
