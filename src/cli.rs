@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 use backlings_base::exit::Exit;
 use backlings_base::paths;
-use backlings_base::supervise::reaper;
+use backlings_base::supervise::{self, reaper};
 use clap::builder::{PossibleValuesParser, Styles};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use clap_complete::engine::ArgValueCandidates;
@@ -214,6 +214,13 @@ fn prints_text(matches: &clap::ArgMatches) -> bool {
 }
 
 fn run(cli: Cli) -> anyhow::Result<Exit> {
+    match (supervise::prepare_system_temp_dir(), &cli.command) {
+        (Ok(()), _) => {}
+        // It would blame each of the programs that it tries.
+        (Err(error), Some(Command::Doctor { .. })) => return Err(error.into()),
+        (Err(error), _) => backlings_ui::output::note(error),
+    }
+
     let global = &cli.global;
     let Some(command) = cli.command else {
         return commands::default::run(global);

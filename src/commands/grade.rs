@@ -9,7 +9,7 @@ use backlings_base::text::count;
 use backlings_course::{Course, Exercise, Filter, Language, Runner, no_match};
 use backlings_grade::report::{self, Assignment, GradeFormat, dry_run, feedback, moodle};
 use backlings_grade::{Class, Due, Finder, Grader, Journal, Layout, Partition, Results, mark_late};
-use backlings_judge::{Fingerprints, Judge};
+use backlings_judge::{Fingerprints, Judge, submission};
 use backlings_study::labs;
 use backlings_ui::output;
 
@@ -305,6 +305,9 @@ fn grade(
     let state = std::path::absolute(cache)?.join("backlings");
     let judge = Judge::new(supervisor.clone(), &cwd, &state);
     let compiler = describe_compilers(&judge, exercises)?;
+    if !options.no_sandbox {
+        submission::check_cache(&judge)?;
+    }
 
     let journal = Journal::open(&path).with_context(|| {
         format!(

@@ -89,7 +89,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let exercise = answers::working_version(&context, named);
     check_options(&context, &exercise, options)?;
     if format == Format::Text {
-        script_consent::ask(&exercise)?;
+        script_consent::ask(&context, &exercise)?;
     }
 
     setup::install_version(&context.workspace, &context.course, &exercise)?;

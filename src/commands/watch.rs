@@ -132,7 +132,7 @@ fn start(global: &Global, options: &Options, presentation: Presentation) -> anyh
         bail_usage!("{reason}, so watch mode cannot start; {WITHOUT_TERMINAL}");
     }
     if let Some(exercise) = exercise {
-        script_consent::ask(exercise)?;
+        script_consent::ask(&context, exercise)?;
     }
 
     let (settings, ignored_settings) = setup::read_settings(&context.workspace);

@@ -46,7 +46,7 @@ const COURSE: Layers = &[
 const DIAGNOSIS: Layers = &[
     &["explain"],
     &["choice", "limits"],
-    &["mistakes", "remedy", "traces"],
+    &["blocked_writes", "mistakes", "remedy", "traces"],
     &["compiler_errors", "file_notes", "learner_line", "project"],
 ];
 

@@ -2,6 +2,7 @@
 
 use std::io;
 use std::os::unix::process::CommandExt as _;
+use std::path::Path;
 use std::process::Command;
 
 #[derive(Clone, Copy, Debug)]
@@ -45,4 +46,26 @@ pub fn without(feature: Feature, command: &mut Command) -> &mut Command {
     };
     // SAFETY: the closure only makes system calls.
     unsafe { command.pre_exec(install) }
+}
+
+/// Gives `dir` to another user, and runs `command` without the capability that lets root do without a
+/// user namespace. Returns `false` if the test has to be skipped.
+pub fn as_root_of_a_container(command: &mut Command, dir: &Path) -> bool {
+    use rustix::thread::{CapabilitySet, remove_capability_from_bounding_set};
+
+    if !rustix::process::geteuid().is_root() {
+        super::skip("the sandbox test", "only root can give a directory away");
+        return false;
+    }
+    std::os::unix::fs::chown(dir, Some(1000), Some(1000)).unwrap();
+    backlings_base::attributes::set_mode(dir, 0o750);
+
+    let restrict = || {
+        Ok(remove_capability_from_bounding_set(
+            CapabilitySet::SYS_ADMIN,
+        )?)
+    };
+    // SAFETY: the closure only makes a system call.
+    unsafe { command.pre_exec(restrict) };
+    true
 }

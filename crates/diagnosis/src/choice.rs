@@ -3,6 +3,8 @@
 use backlings_course::advice::{Rank, Remedy};
 use backlings_judge::{Certainty, KnownMistake, Verdict};
 
+use crate::blocked_writes::BlockedWrite;
+
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Advice {
     Mistake(KnownMistake),
@@ -14,6 +16,7 @@ pub(crate) enum Advice {
 pub(crate) fn choose(
     verdict: &Verdict,
     proven: Option<String>,
+    blocked: Option<BlockedWrite>,
     mistake: Option<KnownMistake>,
     matching_rule: impl Fn(Rank) -> Option<Remedy>,
 ) -> Option<Advice> {
@@ -22,6 +25,10 @@ pub(crate) fn choose(
     if let Some(remedy) = proven {
         return Some(Advice::Remedy(remedy));
     }
+    let possibly_blocked = match blocked {
+        Some(write) if write.is_certain => return Some(Advice::Remedy(write.remedy)),
+        other => other.map(|write| Advice::Remedy(write.remedy)),
+    };
 
     let possible_mistake = match mistake {
         Some(likely) if likely.certainty == Certainty::Likely => {
@@ -29,7 +36,10 @@ pub(crate) fn choose(
         }
         other => other,
     };
-    if let Some(advice) = rule(Rank::Likely).or_else(|| rule(Rank::Error)) {
+    if let Some(advice) = rule(Rank::Likely)
+        .or(possibly_blocked)
+        .or_else(|| rule(Rank::Error))
+    {
         return Some(advice);
     }
 
@@ -93,7 +103,7 @@ mod tests {
             })
         };
 
-        match choose(verdict, None, certainty.map(mistake), matching_rule)? {
+        match choose(verdict, None, None, certainty.map(mistake), matching_rule)? {
             Advice::Mistake(mistake) => Some(mistake.hint),
             Advice::Remedy(text) => Some(text),
         }
@@ -121,7 +131,7 @@ mod tests {
         let proven = Some("Remove the print.".into());
         let likely = Some(mistake(Certainty::Likely));
 
-        let advice = choose(&Verdict::default(), proven, likely, |_| None);
+        let advice = choose(&Verdict::default(), proven, None, likely, |_| None);
         assert_eq!(advice, Some(Advice::Remedy("Remove the print.".into())));
     }
 

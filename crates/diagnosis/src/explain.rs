@@ -7,6 +7,7 @@ use backlings_judge::{
     Failure, Judge, JudgeStep, KnownMistake, Request, RuleReference, Sources, Verdict, VerdictKind,
 };
 
+use crate::blocked_writes::{BlockedWrite, BlockedWrites};
 use crate::choice::{Advice, choose};
 use crate::compiler_errors::{BROKEN_TESTS, ErrorHelp, errors, further_help, relocate_errors};
 use crate::mistakes::{recognize_mistake, symptoms};
@@ -46,6 +47,7 @@ pub fn explain(request: &Request<'_>, verdict: &mut Verdict) {
     // A hang can add a failure that no record has, so the comparison with the records comes first.
     let mistake = known_mistake(request, project.as_ref(), verdict);
     let proven = relocate_errors(request, verdict).or_else(|| limits::explain(request, verdict));
+    let blocked = blocked_write(request, verdict);
     learner_line::add_frames(request.exercise, request.sources, verdict);
 
     let advisor = Advisor {
@@ -53,7 +55,7 @@ pub fn explain(request: &Request<'_>, verdict: &mut Verdict) {
         exercise: request.exercise,
         files: &request.sources.files,
     };
-    match choose(verdict, proven, mistake, |rank| {
+    match choose(verdict, proven, blocked, mistake, |rank| {
         advisor.remedy(rank, verdict)
     }) {
         Some(Advice::Mistake(mistake)) => verdict.known_mistake = Some(mistake),
@@ -117,6 +119,13 @@ fn broken_rules(course: &Course, exercise: &Exercise, test: &str) -> Option<Rule
 
     let path = exercise.main_path();
     Some(RuleReference { numbers, path })
+}
+
+fn blocked_write(request: &Request<'_>, verdict: &Verdict) -> Option<BlockedWrite> {
+    if let VerdictKind::Passed | VerdictKind::Environment { .. } = verdict.kind {
+        return None;
+    }
+    BlockedWrites::of(request.judge, request.exercise)?.in_verdict(verdict)
 }
 
 fn known_mistake(

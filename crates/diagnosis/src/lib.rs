@@ -1,6 +1,7 @@
 //! Explains why an answer failed, from the evidence in the judge's verdict. It runs nothing, and never
 //! changes whether the answer passes. Start reading in `explain.rs`.
 
+mod blocked_writes;
 mod choice;
 mod compiler_errors;
 mod explain;
@@ -12,6 +13,7 @@ mod project;
 mod remedy;
 mod traces;
 
+pub use blocked_writes::{BlockedWrite, BlockedWrites};
 pub use compiler_errors::{ErrorHelp, HelpSource, hint_for_error};
 pub use explain::{error_help, explain, judge_and_explain};
 pub use learner_line::{is_suspicious_warning, is_unused_function, relocate_failure};

@@ -19,6 +19,7 @@ mod verdict;
 pub use cache::disk_use;
 pub use cache::fingerprint::{self, Fingerprints};
 pub use cache::passes::PassCache;
+pub use context::confinement::Access;
 pub use context::judge::Judge;
 pub use context::plan::{StageScope, TestPlan};
 pub use context::reproduction::Invocation;

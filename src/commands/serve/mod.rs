@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use backlings_base::exit::UsageError;
 use backlings_course::{Course, Exercise};
+use backlings_judge::Access;
 use backlings_ops::serve::{DEFAULT_PORT, own_port};
 use backlings_study::labs;
 use backlings_ui::Style;
@@ -51,8 +52,8 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
     // Without consent, no save could start the server, so there is nothing to wait for.
     let judge = context.judge()?;
-    script_consent::ask(&exercise)?;
-    judge.own_test_supervisor(&exercise, None)?;
+    script_consent::ask(&context, &exercise)?;
+    judge.own_code_supervisor(&exercise, &Access::default())?;
 
     let session = Session {
         port,

@@ -1,18 +1,18 @@
 //! Asks, once on each computer, whether scripts may run although they can't be confined there.
 
 use anyhow::Context as _;
-use backlings_base::supervise::{Supervisor, consent};
+use backlings_base::supervise::consent;
 use backlings_course::Exercise;
 use backlings_ui::{output, prompt};
+use backlings_workspace::Context;
 
 /// Asks if the exercise needs consent and there is a terminal. Without consent, the judge explains
 /// why it ran nothing.
-pub(crate) fn ask(exercise: &Exercise) -> anyhow::Result<()> {
-    if !exercise.runs_scripts() || !prompt::possible() || consent::is_given() {
+pub(crate) fn ask(context: &Context, exercise: &Exercise) -> anyhow::Result<()> {
+    if !exercise.runs_scripts() || !prompt::possible() {
         return Ok(());
     }
-    let supervisor = Supervisor::from_current_exe()?;
-    if supervisor.confined(Vec::new()).is_some() {
+    if !context.judge()?.needs_consent(exercise)? {
         return Ok(());
     }
 

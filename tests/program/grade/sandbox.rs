@@ -9,7 +9,7 @@ use std::process::Command;
 use backlings_base::supervise::Protection;
 
 use super::{Class, FILE, assert_stderr_contains};
-use crate::support::kernel::{Feature, without};
+use crate::support::kernel::{Feature, as_root_of_a_container, without};
 use crate::support::sandbox::{missing_protections, skip_without};
 use crate::support::{stderr, stdout, write};
 
@@ -196,4 +196,39 @@ fn a_submission_can_reach_its_own_listener_but_not_ours() {
         ],
     );
     assert!(listener.accept().is_err());
+}
+
+#[test]
+fn a_submission_has_shared_memory_of_its_own() {
+    if skip_without(&[Protection::Files, Protection::Mounts]) {
+        return;
+    }
+    let teachers = tempfile::NamedTempFile::new_in("/dev/shm").unwrap();
+    write(teachers.path(), "precious");
+
+    let class = Class::new();
+    let path = teachers.path();
+    class.submit(
+        "a",
+        &format!("std::fs::File::create_new({path:?}).unwrap(); 42"),
+    );
+    class.expect(0, &[("a", "passed", "")]);
+    assert_eq!(fs::read_to_string(path).unwrap(), "precious");
+}
+
+#[test]
+fn a_cache_that_the_sandbox_cannot_enter_is_named() {
+    if skip_without(&[Protection::Mounts]) {
+        return;
+    }
+    let class = Class::new();
+    class.submit("a", "42");
+    let mut grade = class.command(&[]);
+    if !as_root_of_a_container(&mut grade, class.0.path()) {
+        return;
+    }
+
+    let output = grade.output().unwrap();
+    assert_eq!(output.status.code(), Some(3), "{}", stderr(&output));
+    assert_stderr_contains(&output, "--cache");
 }

@@ -1,4 +1,4 @@
-//! Tests that a learner's scripts can write only to their own directories. The scripts name nothing but
+//! Tests that a learner's scripts and answers can write only to their own directories. They name nothing but
 //! a decoy in the test's temporary directory.
 
 use std::fs;
@@ -7,10 +7,10 @@ use std::process::Command;
 
 use backlings_base::supervise::{Protection, consent};
 
-use crate::support::kernel::{Feature, without};
+use crate::support::kernel::{Feature, as_root_of_a_container, without};
 use crate::support::pty::Terminal;
 use crate::support::sandbox::skip_without;
-use crate::support::{Exercise, TestProject, assert_has, stderr, stdout, write};
+use crate::support::{Exercise, TestProject, assert_has, one_line, stderr, stdout, write};
 
 /// Passes if the script prints 42. The server only runs the script.
 const TESTS: &str = r#"
@@ -187,4 +187,65 @@ fn without_confinement_the_learner_is_asked_until_they_agree() {
 
     let other_computer = scripted.project.path().join("other");
     expect_exit(run().env("XDG_STATE_HOME", other_computer), 3);
+}
+
+#[test]
+fn an_unusable_tmpdir_is_repaired_or_named_and_scripts_stay_confined() {
+    if skip_without(&[Protection::Files]) {
+        return;
+    }
+    let scripted = Scripted::new(CARELESS);
+    let deleted = scripted.project.path().join("deleted");
+    let impossible = scripted.decoy.join("tmp");
+
+    for (dir, is_named) in [(&deleted, false), (&impossible, true)] {
+        let mut run = scripted.command(&["run", "first"], &[]);
+        let text = expect_exit(run.env("TMPDIR", dir), 0);
+        assert_eq!(text.contains("TMPDIR"), is_named, "{text}");
+        assert_eq!(scripted.decoy_text(), "precious");
+    }
+
+    let mut doctor = scripted.command(&["doctor"], &[]);
+    assert_has(&expect_exit(doctor.env("TMPDIR", impossible), 3), "TMPDIR");
+}
+
+#[test]
+fn a_script_runs_where_a_user_namespace_cannot_enter() {
+    if skip_without(&[Protection::Files]) {
+        return;
+    }
+    let scripted = Scripted::new(CARELESS);
+    let mut run = scripted.command(&["run", "first"], &[]);
+    if !as_root_of_a_container(&mut run, scripted.project.path()) {
+        return;
+    }
+
+    expect_exit(&mut run, 0);
+    assert_eq!(scripted.decoy_text(), "precious");
+}
+
+#[test]
+fn an_answer_and_its_main_write_only_to_their_temporary_directory() {
+    if skip_without(&[Protection::Files]) {
+        return;
+    }
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    let decoy = project.path().join("decoy");
+    write(&decoy, "precious");
+    let code = format!(
+        "pub fn answer() -> u32 {{
+            std::fs::write(\"own\", \"\").unwrap();
+            std::fs::remove_file({decoy:?}).unwrap();
+            42
+        }}
+        fn main() {{ println!(\"main got {{:?}}\", std::fs::write({decoy:?}, \"\").is_ok()); }}"
+    );
+    project.save("first", &code);
+
+    let output = one_line(&project.fail(1, &["run", "first"]));
+    assert_has(&output, "blocked a write");
+
+    let watch = Terminal::run(&project.workspace(), project.command(&["watch"]));
+    watch.wait_for_text("main got false");
+    assert_eq!(fs::read_to_string(decoy).unwrap(), "precious");
 }

@@ -6,6 +6,8 @@ mod background;
 mod build_script;
 mod building;
 mod companions;
+#[cfg(target_os = "linux")]
+mod confinement;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod crashes;
 mod deep;
@@ -15,6 +17,7 @@ mod flask;
 mod from_scratch;
 mod go_tickets;
 mod ignored_files;
+mod inherited_variables;
 mod joining;
 mod judging;
 mod limits;

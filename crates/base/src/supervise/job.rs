@@ -37,6 +37,14 @@ impl Job {
         self.scratch.as_ref() == Some(&self.dir)
     }
 
+    /// Returns a job that only has the variables with these `names` if it sets them itself.
+    pub(super) fn without_variables(&self, names: &[OsString]) -> Self {
+        let mut job = self.clone();
+        let removals = names.iter().map(|name| (name.clone(), None));
+        job.env.splice(..0, removals);
+        job
+    }
+
     /// Applies [`Job::env`] to a command.
     pub(super) fn apply_env(&self, command: &mut Command) {
         for (name, value) in &self.env {

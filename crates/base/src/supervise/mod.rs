@@ -63,6 +63,7 @@ mod startups;
 #[cfg_attr(windows, path = "windows/mod.rs")]
 mod os;
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use crate::pinned_dir;
@@ -77,8 +78,8 @@ pub use launch::{Launch, User};
 pub use outcome::{ExitKind, LimitExceeded, Outcome, Stream, Termination};
 pub use pool::{cores, run_parallel};
 pub use probe::{is_timeout, probe, probe_with_input};
-pub use sandbox::{Protection, Sandbox, consent};
-pub use scratch::remove as remove_dir;
+pub use sandbox::{Place, Protection, Sandbox, confines_code, consent};
+pub use scratch::{prepare_system_temp_dir, remove as remove_dir};
 pub use shutdown::stop_all_jobs;
 pub use spawn::{output, start, with_spawns_paused};
 
@@ -88,6 +89,7 @@ pub struct Supervisor {
     reaper: PathBuf,
     policy: Option<Policy>,
     launch: Launch,
+    hidden_variables: Vec<OsString>,
 }
 
 impl Supervisor {
@@ -98,6 +100,7 @@ impl Supervisor {
             reaper: reaper.into(),
             policy: None,
             launch: Launch::default(),
+            hidden_variables: Vec::new(),
         }
     }
 
@@ -106,6 +109,16 @@ impl Supervisor {
     pub fn with_launch(&self, launch: Launch) -> Self {
         Self {
             launch,
+            ..self.clone()
+        }
+    }
+
+    /// Returns a supervisor whose jobs don't inherit these environment variables. A job can still
+    /// set them.
+    #[must_use]
+    pub fn without_variables(&self, names: Vec<OsString>) -> Self {
+        Self {
+            hidden_variables: names,
             ..self.clone()
         }
     }
@@ -159,6 +172,7 @@ impl Supervisor {
                 logged.detail(policy);
             }
 
+            let job = &job.without_variables(&self.hidden_variables);
             let result = os::run(&self.reaper, policy, self.launch, job, cancel, sink);
             logged.job_ended(&result);
 

@@ -2,12 +2,47 @@
 
 use std::hash::{BuildHasher, RandomState};
 use std::path::{Path, PathBuf};
-use std::{fs, io};
+use std::{env, fs, io};
 
+use super::SuperviseError;
 use crate::logging::LogError as _;
 
 /// The environment variables that point to the temporary directory.
 pub(super) const VARIABLES: [&str; 3] = ["TMPDIR", "TMP", "TEMP"];
+
+/// The JVM ignores `TMPDIR`, but every JVM reads its first options from this variable.
+#[cfg(unix)]
+const JAVA_OPTIONS: &str = "JAVA_TOOL_OPTIONS";
+
+/// Makes Java use `dir` for temporary files, unless the learner's own options name another.
+#[cfg(unix)]
+pub(super) fn set_for_java(command: &mut std::process::Command, dir: &Path) {
+    // The JVM understands both kinds of quotes, but no escapes.
+    let dir = dir.to_string_lossy().replace('"', r#""'"'""#);
+    let own = env::var(JAVA_OPTIONS).unwrap_or_default();
+    let options = format!(r#"-Djava.io.tmpdir="{dir}" {own}"#);
+    command.env(JAVA_OPTIONS, options.trim_end());
+}
+
+/// Creates the directory that `TMPDIR` names, which may have been deleted since the shell started.
+///
+/// # Errors
+/// Fails if `TMPDIR` is set, and no file can be created there.
+pub fn prepare_system_temp_dir() -> Result<(), SuperviseError> {
+    let dir = PathBuf::from(env::var_os("TMPDIR").unwrap_or_default());
+    if !dir.is_absolute() {
+        return Ok(());
+    }
+
+    let file = create(&dir).and_then(|()| tempfile::tempfile_in(&dir));
+    file.map(drop).map_err(|source| {
+        let what = format!(
+            "TMPDIR is `{}`, where no file can be created; unset it, or set it to another directory",
+            dir.display()
+        );
+        SuperviseError::io(what, source)
+    })
+}
 
 /// Returns a path in `parent` that no other job uses.
 pub(super) fn name_in(parent: &Path) -> PathBuf {

@@ -94,6 +94,15 @@ pub fn mentions_any(text: &str, phrases: &[&str]) -> bool {
     phrases.iter().any(|phrase| text.contains(phrase))
 }
 
+/// Returns whether `name` is one of the `patterns`, where a pattern that ends in `*` is a prefix.
+pub fn matches_name(patterns: &[impl AsRef<str>], name: &str) -> bool {
+    let mut patterns = patterns.iter().map(AsRef::as_ref);
+    patterns.any(|pattern: &str| match pattern.strip_suffix('*') {
+        Some(prefix) => name.starts_with(prefix),
+        None => name == pattern,
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use std::time::Duration;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::{Component, Path};
 
+use backlings_base::text::matches_name;
 use serde::Deserialize;
 
 use crate::{Exercise, Language};
@@ -27,7 +28,7 @@ pub struct Project {
     /// The environment variables that the service gets from the tests and from `serve`.
     #[serde(default)]
     pub env: BTreeMap<String, String>,
-    /// The other variables that the stages define, which the tests don't take from the learner's
+    /// The other variables that the stages define, which only `serve` takes from the learner's
     /// shell. A name that ends in `*` is a prefix.
     #[serde(default)]
     pub variables: Vec<String>,
@@ -44,11 +45,7 @@ pub struct Project {
 impl Project {
     /// Returns whether the environment variable `name` configures the project's service.
     pub fn defines(&self, name: &str) -> bool {
-        let matches = |pattern: &String| match pattern.strip_suffix('*') {
-            Some(prefix) => name.starts_with(prefix),
-            None => name == pattern,
-        };
-        self.env.contains_key(name) || self.variables.iter().any(matches)
+        self.env.contains_key(name) || matches_name(&self.variables, name)
     }
 
     /// Returns whether the service may read the variable `name`, as far as the course says.

@@ -1,6 +1,9 @@
 //! `backlings.toml`, the file in a project that says how to build and start it.
 
+use std::path::PathBuf;
+
 use backlings_base::encoding::decode;
+use backlings_base::text::matches_name;
 use serde::{Deserialize, Deserializer};
 
 use crate::{File, LabServer, Language};
@@ -29,6 +32,14 @@ pub struct ProjectConfig {
     /// The servers that the service can't run without, even in a stage that doesn't need them.
     #[serde(default)]
     pub servers: Vec<LabServer>,
+    /// The directories that the service may write to in addition to its own. A path starts from the
+    /// project's directory or, after `~`, from the home directory.
+    #[serde(default)]
+    pub writable: Vec<PathBuf>,
+    /// The variables that the service inherits in addition to the toolchains'. A name that ends in
+    /// `*` is a prefix.
+    #[serde(default)]
+    pub pass_env: Vec<String>,
 }
 
 fn unless_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Language>, D::Error> {
@@ -80,6 +91,11 @@ impl ProjectConfig {
             return Err(ConfigError::BadStart);
         }
         Ok(config)
+    }
+
+    /// Returns whether the learner wants the service to inherit the variable `name`.
+    pub fn passes_variable(&self, name: &str) -> bool {
+        matches_name(&self.pass_env, name)
     }
 
     /// Returns whether cargo builds the project.

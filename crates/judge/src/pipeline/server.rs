@@ -10,7 +10,7 @@ use super::self_test::triage::{self, Triage};
 use crate::context::staging::Stage;
 use crate::languages::rust::compile;
 use crate::project::{self, ProjectExercise};
-use crate::{Overrides, Request, Service, Verdict, cleanup, needed_servers};
+use crate::{Access, Overrides, Request, Service, Verdict, cleanup, needed_servers};
 
 /// The test binary of a server, an incident or a stage. Until it is run or dropped, no other process
 /// can judge the exercise.
@@ -22,6 +22,7 @@ pub struct ServerBuild {
     pub env: Overrides,
     /// The variables from the learner's shell that take precedence in `serve`.
     pub shell_env: Overrides,
+    pub access: Access,
     pub servers: Vec<LabServer>,
     _lock: Lock,
 }
@@ -55,7 +56,8 @@ pub fn build(request: &Request<'_>) -> Result<Result<ServerBuild, Verdict>, Canc
             binary: binary.path,
             data: None,
             env: binary.env,
-            shell_env: project::from_shell(request.course, &stage),
+            shell_env: project::from_shell(request.course, &stage, service.config()),
+            access: binary.access,
             servers,
             _lock: Lock::Project { _service: service },
         }));
@@ -77,6 +79,10 @@ pub fn build(request: &Request<'_>) -> Result<Result<ServerBuild, Verdict>, Canc
         data: built.stage.data.clone(),
         env: built.binary.env,
         shell_env: Vec::new(),
+        access: Access {
+            writable: Vec::from_iter(built.stage.data.clone()),
+            ..Access::default()
+        },
         servers,
         _lock: Lock::Exercise {
             _stage: built.stage,

@@ -20,7 +20,9 @@ use backlings_base::encoding::decode;
 use backlings_course::{Course, CourseError, Exercise, ExerciseKind, File, Runner};
 
 use crate::cache::fingerprint;
-use crate::{Diagnostic, EnvironmentError, Judge, Level, Location, Overrides, Verdict, set_env};
+use crate::{
+    Access, Diagnostic, EnvironmentError, Judge, Level, Location, Overrides, Verdict, set_env,
+};
 use prefix::PREFIX_VARIABLE;
 use program::Program;
 
@@ -85,6 +87,7 @@ pub(crate) fn find(course: &Course, exercise: &Exercise) -> Option<Executable> {
     Some(Executable {
         path: program.path.clone(),
         env: vec![(PREFIX_VARIABLE.into(), Some(format!("{module}::").into()))],
+        access: Access::default(),
     })
 }
 
@@ -108,13 +111,17 @@ pub(crate) fn relocate(verdict: &mut Verdict, kit: &Path) {
 pub(crate) struct Executable {
     pub(crate) path: PathBuf,
     pub(crate) env: Overrides,
+    pub(crate) access: Access,
 }
 
 impl Executable {
     /// Describes a binary that this machine compiled for one exercise.
     pub(crate) fn compiled(path: PathBuf) -> Self {
-        let env = Vec::new();
-        Self { path, env }
+        Self {
+            path,
+            env: Vec::new(),
+            access: Access::default(),
+        }
     }
 
     /// Makes the tests read the learner's files from `dir`.

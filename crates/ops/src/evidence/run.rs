@@ -37,8 +37,12 @@ pub(super) fn run_evidence_test(
         set_env(&mut env, "CARGO_MANIFEST_DIR", data);
     }
 
+    let mut access = build.access.clone();
+    access.allow(dir);
+    let supervisor = judge.own_code_supervisor(exercise, &access)?;
+
     let test = format!("{}{EVIDENCE_TEST}", exercise.test_prefix());
-    let scratch = judge.cache_dir("tmp")?;
+    let scratch = judge.scratch_dir(exercise)?;
     let mut job = Job {
         program: build.binary.clone(),
         args: [&test, "--exact", "--ignored", "--nocapture"]
@@ -58,6 +62,6 @@ pub(super) fn run_evidence_test(
     let _leases = judge
         .servers()
         .connect(&build.servers, &mut job, cancel, &mut |_| {})?;
-    let outcome = prebuilt::run_tests(judge.supervisor(), &job, cancel, &mut |_, _| {})?;
+    let outcome = prebuilt::run_tests(&supervisor, &job, cancel, &mut |_, _| {})?;
     Ok(outcome)
 }

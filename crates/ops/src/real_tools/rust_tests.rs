@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use backlings_base::supervise::{ExitKind, Termination};
+use backlings_base::supervise::{ExitKind, Supervisor, Termination};
 use backlings_judge::{BACKTRACE_NOTE, EnvironmentError, Overrides, VerdictKind, prebuilt, server};
 
 use super::report::Step;
@@ -24,6 +24,7 @@ pub(super) struct RustTests {
     command: String,
     env: Overrides,
     memory: u64,
+    supervisor: Supervisor,
 }
 
 impl RustTests {
@@ -41,6 +42,9 @@ impl RustTests {
         let path = session.home().join("tests");
         let path = path.with_extension(std::env::consts::EXE_EXTENSION);
         let env = build.env.clone();
+        let mut access = build.access.clone();
+        access.allow(session.dir());
+        let supervisor = judge.own_code_supervisor(exercise, &access)?;
         build.copy_to(&path).map_err(EnvironmentError::from)?;
 
         Ok(Self {
@@ -52,6 +56,7 @@ impl RustTests {
             command: format!("cargo test --test {} {PREFIX} -- --ignored", exercise.name),
             env,
             memory: exercise.limits.memory(),
+            supervisor,
         })
     }
 
@@ -69,8 +74,7 @@ impl RustTests {
         job.limits.memory = Some(self.memory);
 
         (session.on_step)(&self.command);
-        let outcome =
-            prebuilt::run_tests(&session.supervisor, &job, session.cancel, &mut |_, _| {})?;
+        let outcome = prebuilt::run_tests(&self.supervisor, &job, session.cancel, &mut |_, _| {})?;
 
         let mut output = tidy(&(outcome.stdout.text() + &outcome.stderr.text()));
         // Unlike a tool's crash, these endings are caused by the learner's code.

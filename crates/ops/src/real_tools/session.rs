@@ -162,6 +162,11 @@ impl<'a> Session<'a> {
         Ok(tool.accept(program, Version::find(&step.output))?)
     }
 
+    /// Returns the directory that holds the check's files and its home directory.
+    pub(super) fn dir(&self) -> &Path {
+        &self.dir
+    }
+
     /// Returns the report so far.
     pub(super) fn report(&mut self) -> &mut Report {
         &mut self.report

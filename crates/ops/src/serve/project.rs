@@ -48,7 +48,8 @@ pub fn invalid_port() -> Option<String> {
 /// Returns the data directory that the learner's own environment asks for. The path is absolute,
 /// because the service may run in another directory.
 pub fn own_data_dir() -> Option<PathBuf> {
-    Some(env::current_dir().ok()?.join(env::var_os(DATA_VARIABLE)?))
+    let dir = env::var_os(DATA_VARIABLE).filter(|dir| !dir.is_empty())?;
+    Some(env::current_dir().ok()?.join(dir))
 }
 
 /// Returns the stage whose `serve_until_stopped` test starts the whole system for `stage`, or
@@ -84,7 +85,7 @@ pub fn system_stage<'c>(
 /// Returns the data directory that is emptied each time the service starts, or `None` if the
 /// learner has chosen a directory of their own.
 pub fn temporary_data_dir(judge: &Judge, stage: &Exercise, port: u16) -> Option<PathBuf> {
-    if env::var_os(DATA_VARIABLE).is_some() {
+    if own_data_dir().is_some() {
         return None;
     }
 
@@ -102,7 +103,7 @@ pub fn run_service(
     cancel: &Cancel,
     print: &mut dyn FnMut(&str),
 ) -> Result<Termination, JudgeError> {
-    let mut job = service.into_job(course, stage, server_limits(stage));
+    let (mut job, mut access) = service.into_job(course, stage, server_limits(stage));
     job.scratch = Some(judge.cache_dir("tmp")?);
     if invalid_port().is_none() {
         set_env(&mut job.env, PORT_VARIABLE, port.to_string());
@@ -116,9 +117,11 @@ pub fn run_service(
         }
         None => own_data_dir().unwrap_or_default(),
     };
-    set_env(&mut job.env, DATA_VARIABLE, data_dir);
+    set_env(&mut job.env, DATA_VARIABLE, &data_dir);
+    access.allow(data_dir);
 
+    let supervisor = judge.own_code_supervisor(stage, &access)?;
     let forward = |_, line: &str| print(line);
-    let outcome = by_line(forward, |sink| judge.supervisor().run(&job, cancel, sink));
+    let outcome = by_line(forward, |sink| supervisor.run(&job, cancel, sink));
     Ok(outcome?.termination)
 }

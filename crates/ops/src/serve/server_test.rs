@@ -28,10 +28,14 @@ pub fn run_server_test(
     print: &mut dyn FnMut(&str),
 ) -> Result<Termination, JudgeError> {
     let data = build.data.clone();
-    let supervisor = judge.own_test_supervisor(exercise, data.as_deref())?;
+    let mut access = build.access.clone();
+    let own_dir = judge.cache_dir("serve")?;
+    access.allow(&own_dir);
+    let supervisor = judge.own_code_supervisor(exercise, &access)?;
+
     let servers = build.servers.clone();
     let configuration = [&build.env[..], &build.shell_env].concat();
-    let program = judge.cache_dir("serve")?.join(format!("server-{port}"));
+    let program = own_dir.join(format!("server-{port}"));
     build.copy_to(&program)?;
 
     let mut env = clean_env();
@@ -52,12 +56,20 @@ pub fn run_server_test(
         "--quiet",
         "--test-threads=1",
     ];
+    let has_learner_code = !exercise.edits_project() && exercise.needs().writes.is_some();
+    let scratch = judge.scratch_dir(exercise)?;
+    let dir = match data {
+        Some(data) => data,
+        // As in the tests, an answer can write to its working directory.
+        None if has_learner_code => scratch.clone(),
+        None => judge.dir().into(),
+    };
     let mut job = Job {
         program,
         args: args.map(Into::into).into(),
-        dir: data.unwrap_or_else(|| judge.dir().into()),
+        dir,
         env,
-        scratch: Some(judge.scratch_dir(exercise)?),
+        scratch: Some(scratch),
         limits: server_limits(exercise),
     };
     let announce = &mut |step| {
@@ -70,7 +82,6 @@ pub fn run_server_test(
         .connect(&servers, &mut job, cancel, announce)?;
     job.env.extend(configuration);
 
-    let has_learner_code = !exercise.edits_project() && exercise.needs().writes.is_some();
     let mut outages = OutageReports::default();
     let mut print_other_lines = |line: &str| {
         if !outages.push(line) {

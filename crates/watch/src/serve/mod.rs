@@ -15,7 +15,10 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
+use backlings_course::project::config::{CONFIG, ProjectConfig};
 use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest, Utility};
+use backlings_diagnosis::BlockedWrites;
+use backlings_judge::project::ShellSettings;
 use backlings_judge::{
     Judge, JudgeError, Overrides, ServerBuild, Service, Sources, Verdict, project, server,
 };
@@ -307,17 +310,31 @@ impl Session {
     /// Says how the service's configuration differs from the one in the tests. It leaves out the
     /// values, which may be secrets.
     fn describe_environment(&self) {
-        let names = project::overridden_variables(&self.course, &self.exercise).join(", ");
+        let sources = Sources::read(self.workspace.root(), &self.exercise).ok();
+        let config = sources.and_then(|it| ProjectConfig::among(&it.files).ok());
+        let settings = ShellSettings::of(&self.course, &self.exercise, config.as_ref());
+        let has_servers = !self.exercise.needs().servers.is_empty();
+
+        let names = settings.passed.join(", ");
         if !names.is_empty() {
             let mut message = format!("Using {names} from your shell, unlike the tests.");
-            if !self.exercise.needs().servers.is_empty() {
+            if has_servers {
                 message += " backlings still sets the variables that connect the processes and \
                     servers that it starts.";
             }
             self.status(Mark::Attention, &message);
         }
 
-        for name in project::relative_path_variables(&self.course, &self.exercise) {
+        if !settings.withheld.is_empty() {
+            let message = format!(
+                "Ignoring {} from your shell, so that the service can't reach a real server. To \
+                 pass a variable on, list it in `pass_env` in the project's {CONFIG}.",
+                settings.withheld.join(", ")
+            );
+            self.status(Mark::Attention, &message);
+        }
+
+        for name in settings.relative_paths() {
             let dir = self.workspace.root().join(self.exercise.code_dir());
             let message = format!(
                 "{name} is a relative path, so it starts from {}, where your service runs.",
@@ -501,13 +518,20 @@ impl Session {
 
     /// Runs the server and prints its output. Explains why it ended, unless we stopped it.
     fn supervise(&self, server: Server, stop: &Cancel) {
-        let mut print = |line: &str| {
-            let line = sanitize::lines(line, &self.style).next();
-            self.print(&line.unwrap_or_default());
-        };
         let judge = &self.judge;
         let exercise = &self.exercise;
         let port = self.port;
+
+        let mut unexplained = BlockedWrites::of(judge, exercise);
+        let mut print = |line: &str| {
+            let shown = sanitize::lines(line, &self.style).next();
+            self.print(&shown.unwrap_or_default());
+
+            if let Some(blocked) = unexplained.as_ref().and_then(|it| it.in_line(line)) {
+                self.status(Mark::Attention, &blocked.remedy);
+                unexplained = None;
+            }
+        };
 
         let is_project = matches!(server, Server::Project(_));
         let termination = match server {

@@ -254,3 +254,26 @@ fn slow_go_watch_mode_runs_the_learners_main() {
     assert_says(&screen, "mine is 7");
     assert_says(&screen, "panic: bad input");
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+#[ignore = "slow tier"]
+fn slow_a_go_answer_cannot_write_outside_its_temporary_directory() {
+    if crate::support::sandbox::skip_without(&[backlings_base::supervise::Protection::Files]) {
+        return;
+    }
+    let Some((project, _)) = learner() else {
+        return;
+    };
+    let decoy = project.path().join("decoy");
+    write(&decoy, "precious");
+
+    let body = format!(
+        "for _, path := range []string{{\"own\", {decoy:?}}} {{\n\
+        if err := os.WriteFile(path, nil, 0o600); err != nil {{ panic(err) }} }}\nreturn n"
+    );
+    write(&own_file(&project), &answer(&body));
+    let output = project.fail(1, &["run", "count"]);
+    crate::support::assert_has(&output, "blocked a write to");
+    assert_eq!(fs::read_to_string(decoy).unwrap(), "precious");
+}

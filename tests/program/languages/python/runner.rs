@@ -388,3 +388,31 @@ fn slow_python_watch_mode_runs_a_main_block_once_it_differs_from_the_stubs() {
     let screen = terminal.wait_for_text("'int'>");
     assert!(!screen.contains("cache"), "{screen}");
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn an_answer_cannot_write_outside_its_temporary_directory() {
+    use backlings_base::supervise::Protection;
+
+    if Python::find(Path::new(".")).is_err() {
+        return skip("a Python test", "Python is not installed");
+    }
+    if crate::support::sandbox::skip_without(&[Protection::Files]) {
+        return;
+    }
+    let project = workspace();
+    let decoy = project.path().join("decoy");
+    write(&decoy, "precious");
+
+    let allowed = "import multiprocessing\nmultiprocessing.Lock()\nopen('own', 'w').close()";
+    let verdict = judge(&project, &format!("{allowed}\nreturn 2 * n"));
+    assert_eq!(verdict["verdict"], "passed", "{verdict}");
+
+    let write_decoy = format!("open({decoy:?}, 'w')\n");
+    for code in [answer(&write_decoy), write_decoy + &answer("return 2 * n")] {
+        write(&own_file(&project), &code);
+        let output = one_line(&project.fail(1, &["run", "double"]));
+        assert_has_all(&output, &["blocked a write to", "TMPDIR"]);
+    }
+    assert_eq!(fs::read_to_string(decoy).unwrap(), "precious");
+}

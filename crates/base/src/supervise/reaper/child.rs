@@ -11,6 +11,8 @@ use rustix::process::{self, Pid, Resource, Rlimit};
 use super::args::{ReaperArgs, ResourceLimits};
 use super::protocol::ReaperMessage;
 use super::tree;
+use crate::supervise::sandbox::Level;
+use crate::supervise::scratch;
 
 /// How many files a program may open, unless the hard limit is lower. The default on macOS is only
 /// 256, which is too few for tests that run many clients in parallel. This is macOS's `OPEN_MAX`.
@@ -22,7 +24,13 @@ pub(super) fn spawn(plan: &ReaperArgs) -> io::Result<Pid> {
         Some(mut policy) => {
             policy.sandbox.write.extend(plan.scratch.clone());
             policy.sandbox.read.push(plan.program.clone().into());
-            policy.command(&plan.program)
+            let writes_only = policy.level == Level::WritesOnly;
+
+            let mut command = policy.command(&plan.program);
+            if writes_only && let Some(dir) = &plan.scratch {
+                scratch::set_for_java(&mut command, dir);
+            }
+            command
         }
         None => Command::new(&plan.program),
     };

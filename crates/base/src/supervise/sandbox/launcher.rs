@@ -2,9 +2,10 @@
 
 use std::ffi::OsString;
 use std::os::unix::process::CommandExt as _;
+use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 
-use crate::supervise::Supervisor;
+use crate::supervise::{Place, Supervisor};
 
 /// The hidden first argument of `backlings __confine DIR PROGRAM [ARGUMENTS]`, which `toolbed` writes.
 pub(in crate::supervise) const CONFINE_ARG: &str = "__confine";
@@ -15,16 +16,24 @@ pub(in crate::supervise) const CONFINE_ARG: &str = "__confine";
 /// If the machine can't confine writes, the program runs anyway. A lab that has scripts is then
 /// only served with the learner's consent.
 pub(in crate::supervise) fn run(mut args: impl Iterator<Item = OsString>) -> Option<ExitCode> {
-    let dir = args.next()?;
+    let dir = PathBuf::from(args.next()?);
     let program = args.next()?;
 
     let supervisor = Supervisor::from_current_exe().ok()?;
-    let mut command = match supervisor.write_policy() {
-        Some(mut policy) => {
-            policy.sandbox.write.push(dir.into());
+    let place = Place {
+        scratch: dir.clone(),
+        files: dir.clone(),
+    };
+    let mut command = match supervisor.script_policy(&place) {
+        Ok(Some(mut policy)) => {
+            policy.sandbox.write = vec![dir];
             policy.command(&program)
         }
-        None => Command::new(&program),
+        Ok(None) => Command::new(&program),
+        Err(error) => {
+            eprintln!("cannot start {}: {error}", program.display());
+            return Some(ExitCode::from(126));
+        }
     };
 
     let error = command.args(args).exec();

@@ -8,7 +8,7 @@ use std::process::Command;
 
 use rustix::thread::{self, CapabilitySet, CapabilitySets};
 
-use super::{Level, Policy, landlock, mounts, namespaces};
+use super::{Level, Policy, SHARED_MEMORY, landlock, mounts, namespaces};
 
 /// The paths that compilers, linkers and tests need. Landlock hides other processes' private
 /// data in `/proc`.
@@ -36,8 +36,14 @@ const SYSTEM: [&str; 19] = [
 
 const NULL: &str = "/dev/null";
 
-/// The other devices that a script may write to. Under `lab`, it has the learner's terminal.
-const DEVICES: [&str; 4] = ["/dev/zero", "/dev/full", "/dev/tty", "/dev/pts"];
+/// The other devices that a learner's code may write to. Under `lab`, it has the learner's terminal.
+const DEVICES: [&str; 5] = [
+    "/dev/zero",
+    "/dev/full",
+    "/dev/tty",
+    "/dev/ptmx",
+    "/dev/pts",
+];
 
 impl Policy {
     /// Returns a command that runs `program` under this policy. Only a single-threaded process may
@@ -77,7 +83,10 @@ impl Policy {
         }
         drop_capabilities()?;
 
-        let writable = paths(&[NULL], &self.sandbox.write);
+        let mut writable = paths(&[NULL], &self.sandbox.write);
+        if self.own_mounts {
+            writable.push(Path::new(SHARED_MEMORY));
+        }
         landlock::restrict(&readable, &writable).map_err(io::Error::other)
     }
 }

@@ -1,8 +1,8 @@
 //! Restricts what a job can do to the rest of the machine, at one of two levels.
 //!
-//! - A learner's script may be careless, so it can only *write* to its own directories. Linux uses
-//!   read-only mounts and Landlock, either of which protects the contents of files. macOS uses
-//!   `sandbox-exec`.
+//! - A learner's code may be careless, so it can only *write* to its own directories. For a script,
+//!   Linux uses read-only mounts and Landlock, either of which protects the contents of files, and
+//!   macOS uses `sandbox-exec`. Other code only gets Landlock, which adds no time to a run.
 //! - A submission may be hostile, so its [`Sandbox`] also hides other files, the network and other
 //!   processes. That only works on Linux.
 
@@ -22,10 +22,14 @@ mod namespaces;
 mod protection;
 mod trial;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use super::Supervisor;
+use super::{SuperviseError, Supervisor};
 pub use protection::Protection;
+pub use trial::{Place, confines_code};
+
+/// Where POSIX semaphores and shared memory are stored. Python's `multiprocessing` needs it.
+const SHARED_MEMORY: &str = "/dev/shm";
 
 /// The paths that a program may access in addition to the system's programs and libraries and its
 /// own temporary directory.
@@ -63,23 +67,44 @@ impl Supervisor {
     /// Returns a supervisor whose jobs run in `sandbox` and inherit no environment variable except
     /// `PATH`. They run without the [missing protections](Self::missing_protections).
     #[must_use]
-    pub fn sandboxed(&self, mut sandbox: Sandbox) -> Self {
-        let missing = self.missing_protections();
-        sandbox.offline &= !missing.contains(&Protection::Network);
-
-        self.with_policy(Policy {
-            level: Level::Full,
-            sandbox,
-            own_mounts: !missing.contains(&Protection::Mounts),
-        })
+    pub fn sandboxed(&self, sandbox: Sandbox) -> Self {
+        self.with_policy(self.full_policy(sandbox))
     }
 
-    /// Returns a supervisor whose jobs can write only to `write` and their temporary directory, or
-    /// `None` if that doesn't work on this machine.
-    pub fn confined(&self, write: Vec<PathBuf>) -> Option<Self> {
-        let mut policy = self.write_policy()?;
+    /// Returns a supervisor whose scripts can write only to `write` and their temporary directory, or
+    /// `None` if this machine can't enforce that in `place`.
+    ///
+    /// # Errors
+    /// Fails if no job can run in `place`, whether or not it is confined.
+    pub fn for_scripts(
+        &self,
+        write: Vec<PathBuf>,
+        place: &Place,
+    ) -> Result<Option<Self>, SuperviseError> {
+        let Some(mut policy) = self.script_policy(place)? else {
+            return Ok(None);
+        };
         policy.sandbox.write = write;
-        Some(self.with_policy(policy))
+        Ok(Some(self.with_policy(policy)))
+    }
+
+    /// Returns a supervisor whose jobs can write only to `write`, shared memory and their temporary
+    /// directory in `scratch`. If Landlock [doesn't work there](confines_code), they are unrestricted.
+    #[must_use]
+    pub fn for_code(&self, mut write: Vec<PathBuf>, scratch: &Path) -> Self {
+        if !confines_code(scratch) {
+            return self.clone();
+        }
+
+        write.push(SHARED_MEMORY.into());
+        self.with_policy(Policy {
+            level: Level::WritesOnly,
+            sandbox: Sandbox {
+                write,
+                ..Sandbox::default()
+            },
+            own_mounts: false,
+        })
     }
 
     fn with_policy(&self, policy: Policy) -> Self {

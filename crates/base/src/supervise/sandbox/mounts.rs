@@ -4,6 +4,7 @@
 //! isn't mounted can't be reached on any kernel.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::CStr;
 use std::fs::{self, File};
 use std::os::fd::{AsFd, AsRawFd as _, OwnedFd};
 use std::os::unix::fs::symlink;
@@ -13,6 +14,7 @@ use std::{env, io};
 use rustix::fs::CWD;
 use rustix::mount::{self, MountFlags, MoveMountFlags, OpenTreeFlags, UnmountFlags};
 
+use super::SHARED_MEMORY;
 use super::namespaces::check;
 
 /// The links to a process's own descriptors, which lead into `/proc`.
@@ -25,6 +27,9 @@ const DESCRIPTOR_LINKS: [(&str, &str); 4] = [
 
 /// Where the new root is assembled. Any directory that always exists would do.
 const NEW_ROOT: &str = "/proc";
+
+/// The memory limit doesn't count files in a tmpfs. This is also Docker's default.
+const SHARED_MEMORY_OPTIONS: &CStr = c"size=64m";
 
 /// Makes every file read-only, except those in `writable`.
 pub(super) fn make_read_only_except(writable: &[PathBuf]) -> io::Result<()> {
@@ -42,8 +47,8 @@ pub(super) fn make_read_only_except(writable: &[PathBuf]) -> io::Result<()> {
     env::set_current_dir(env::current_dir()?)
 }
 
-/// Replaces the root directory with one that has only the given paths, each in its usual place.
-/// Those that can't be resolved are skipped.
+/// Replaces the root directory with one that has only the given paths, each in its usual place, and
+/// its own shared memory. Paths that can't be resolved are skipped.
 pub(super) fn hide_all_except(read_only: &[&Path], writable: &[PathBuf]) -> io::Result<()> {
     let working_dir = env::current_dir()?;
     let mut skeleton = Skeleton::default();
@@ -65,9 +70,22 @@ pub(super) fn hide_all_except(read_only: &[&Path], writable: &[PathBuf]) -> io::
         trees.insert(path, tree);
     }
 
-    mount::mount("tmpfs", NEW_ROOT, "tmpfs", MountFlags::empty(), None)?;
+    let flags = MountFlags::empty();
+    mount::mount("tmpfs", NEW_ROOT, "tmpfs", flags, None)?;
+    let shared_memory = in_new_root(Path::new(SHARED_MEMORY));
+    fs::create_dir_all(&shared_memory)?;
+    // The cache may be in shared memory, so the skeleton comes second.
+    mount::mount(
+        "tmpfs",
+        &shared_memory,
+        "tmpfs",
+        flags,
+        SHARED_MEMORY_OPTIONS,
+    )?;
     skeleton.create()?;
+    let writable_shared_memory = copy_tree(&shared_memory)?;
     make_read_only(File::open(NEW_ROOT)?)?;
+    attach(writable_shared_memory, &shared_memory)?;
     for (path, tree) in trees {
         attach(tree, &in_new_root(&path))?;
     }

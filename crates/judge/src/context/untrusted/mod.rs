@@ -13,8 +13,8 @@ use backlings_base::supervise::{Sandbox, Supervisor};
 use backlings_course::{Exercise, File};
 
 use super::staging::Stage;
-use crate::Judge;
 use crate::labs::needs::find_program;
+use crate::{Access, EnvironmentError, Judge, Request};
 use receipts::Receipts;
 
 /// Code appended to `tests.rs` to detect redefined assertions. A `macro_rules!` above `mod tests;`
@@ -46,11 +46,10 @@ pub(crate) enum Trust {
 /// Returns the supervisor for compiling the code. In the sandbox, the compiler can write only
 /// to `write` and its temporary directory.
 pub(crate) fn supervisor_for(judge: &Judge, write: Option<&Path>) -> Supervisor {
-    match judge.trust {
-        Trust::Untrusted {
-            sandboxed: true, ..
-        } => judge.supervisor.sandboxed(sandbox(judge, write)),
-        _ => judge.supervisor.clone(),
+    if judge.trust.is_sandboxed() {
+        judge.supervisor.sandboxed(sandbox(judge, write))
+    } else {
+        judge.supervisor.clone()
     }
 }
 
@@ -86,21 +85,25 @@ pub(crate) fn test_supervisor(
 
 /// Returns the supervisor for a driver that needs to `read` these paths. In the sandbox, it can
 /// write only receipts and temporary files, and it has no network.
-pub(crate) fn driver_supervisor(judge: &Judge, mut read: Vec<PathBuf>) -> Supervisor {
-    let Trust::Untrusted {
-        sandboxed: true,
-        receipts,
-    } = &judge.trust
-    else {
-        return judge.supervisor.clone();
+pub(crate) fn driver_supervisor(
+    request: &Request<'_>,
+    mut read: Vec<PathBuf>,
+) -> Result<Supervisor, EnvironmentError> {
+    let judge = request.judge;
+    let receipts = match &judge.trust {
+        Trust::Trusted => return judge.own_code_supervisor(request.exercise, &Access::default()),
+        Trust::Untrusted {
+            sandboxed: false, ..
+        } => return Ok(judge.supervisor.clone()),
+        Trust::Untrusted { receipts, .. } => receipts,
     };
 
     read.push(judge.cache.clone());
-    judge.supervisor.sandboxed(Sandbox {
+    Ok(judge.supervisor.sandboxed(Sandbox {
         read,
         write: vec![receipts.dir.clone()],
         offline: true,
-    })
+    }))
 }
 
 fn sandbox(judge: &Judge, write: Option<&Path>) -> Sandbox {
@@ -114,6 +117,16 @@ fn sandbox(judge: &Judge, write: Option<&Path>) -> Sandbox {
 }
 
 impl Trust {
+    pub(crate) fn is_sandboxed(&self) -> bool {
+        matches!(
+            self,
+            Self::Untrusted {
+                sandboxed: true,
+                ..
+            }
+        )
+    }
+
     /// Returns the receipts that the tests have to write, if the code is untrusted.
     pub(crate) fn receipts(&self) -> Option<&Receipts> {
         match self {

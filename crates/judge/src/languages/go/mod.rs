@@ -77,7 +77,7 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
         untrusted::go::remove_signer(receipts, &dir)?;
     }
 
-    let supervisor = untrusted::driver_supervisor(judge, vec![kit.driver()]);
+    let supervisor = untrusted::driver_supervisor(request, vec![kit.driver()])?;
     let (mut report, outcome) = driver::listen(request, &supervisor, &job("run")?)?;
     report.compile = build_outcome.wall;
     report.notes.extend(build_report.notes);

@@ -11,6 +11,8 @@ use crate::context::untrusted;
 use crate::{JudgeStep, Python, Request, TestFilter};
 
 const RUN_TESTS: &str = include_str!("run_tests.py");
+/// Where the dynamic loader may have to look for Python's libraries.
+const LIBRARY_PATH: &str = "LD_LIBRARY_PATH";
 
 /// Runs the tests once.
 pub(crate) fn run(request: &Request<'_>) -> driver::Run {
@@ -47,11 +49,14 @@ pub(crate) fn run(request: &Request<'_>) -> driver::Run {
     let receipts = judge.trust.receipts();
     let guard = receipts.map(|it| untrusted::python::install_guard(it, request, &course_files));
     env.push(("BACKLINGS_GUARD".into(), guard.transpose()?.map(Into::into)));
-    let job = driver::job(request, &python.path, args, env)?;
 
-    // In a sandbox, the interpreter must be able to read its own installation.
-    let mut installation = vec![python.path.clone()];
-    installation.extend(["lib", "lib64"].map(|dir| python.prefix.join(dir)));
-    let supervisor = untrusted::driver_supervisor(judge, installation);
+    let mut installation = Vec::new();
+    if judge.trust.is_sandboxed() {
+        installation = untrusted::python::installation(python);
+        env.push((LIBRARY_PATH.into(), std::env::var_os(LIBRARY_PATH)));
+    }
+
+    let job = driver::job(request, &python.path, args, env)?;
+    let supervisor = untrusted::driver_supervisor(request, installation)?;
     driver::listen(request, &supervisor, &job)
 }

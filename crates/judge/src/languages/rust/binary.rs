@@ -35,7 +35,9 @@ pub(crate) fn test(
         ..Launch::default()
     };
     let supervisor = if is_trusted {
-        judge.own_test_supervisor(exercise, data)?
+        let mut access = binary.access.clone();
+        access.writable.extend(data.map(Into::into));
+        judge.own_code_supervisor(exercise, &access)?
     } else {
         untrusted::test_supervisor(judge, exercise, data)
     };

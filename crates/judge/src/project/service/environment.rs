@@ -3,10 +3,12 @@
 use std::env;
 use std::path::Path;
 
+use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, Exercise};
 
 use super::Service;
 use super::companion::Companion;
+use super::inheritance::may_reach_real_server;
 use super::previous::Revision;
 use super::runtime_switches::RUNTIME_SWITCHES;
 use crate::project::build::command::Command;
@@ -16,15 +18,26 @@ use crate::{Overrides, Request, set_env};
 const STAGE_VARIABLE: &str = "BACKLINGS_STAGE";
 /// The hosts of the servers and the fake services.
 const LOOPBACK: &str = "127.0.0.1,localhost,::1";
+/// The settings that `serve` gives every project.
+const SERVE_VARIABLES: [&str; 3] = ["DATA_DIR", "HOST", "PORT"];
 
-/// Returns the service's configuration in the tests, none of which comes from the shell.
+/// Returns the service's configuration in the tests. None of the project's settings come from the
+/// shell, even if the learner passes them on.
 pub(crate) fn for_service(course: &Course, stage: &Exercise, service: &Service) -> Overrides {
     // With other settings than the build had, `cargo run` would build the project again.
     let mut overrides = service.build.cargo_environment();
     overrides.retain(|(name, _)| configures_cargo(&name.to_string_lossy()));
     overrides.extend(service.build.go_environment());
 
-    for name in shell_variables(course, stage) {
+    for (name, value) in env::vars_os() {
+        if name
+            .to_str()
+            .is_some_and(|it| service.config().passes_variable(it))
+        {
+            overrides.push((name, Some(value)));
+        }
+    }
+    for name in shell_settings(course, stage) {
         overrides.push((name.into(), None));
     }
     if let Some(project) = course.project_of(stage) {
@@ -113,47 +126,62 @@ fn describe_revision(overrides: &mut Overrides, revision: &str, start: &Command)
     );
 }
 
-/// Returns the names of the project's variables that are set in the learner's shell, sorted.
-fn shell_variables(course: &Course, stage: &Exercise) -> Vec<String> {
-    let is_defined = |name: &String| course.project_of(stage).is_some_and(|it| it.defines(name));
+/// Returns the names of the project's settings that the learner's shell has, sorted.
+fn shell_settings(course: &Course, stage: &Exercise) -> Vec<String> {
+    let project = course.project_of(stage);
+    let is_setting = |name: &String| {
+        SERVE_VARIABLES.contains(&name.as_str()) || project.is_some_and(|it| it.defines(name))
+    };
+
     let mut names: Vec<String> = env::vars_os()
         .filter_map(|(name, _)| name.into_string().ok())
-        .filter(is_defined)
+        .filter(is_setting)
         .collect();
     names.sort();
     names
 }
 
-/// Returns the names of the project's variables that the learner's shell sets differently than the
-/// tests do.
-pub fn overridden_variables(course: &Course, stage: &Exercise) -> Vec<String> {
-    let mut names = shell_variables(course, stage);
-    names.retain(|name| {
-        let in_tests = course.project_of(stage).and_then(|it| it.env.get(name));
-        in_tests.is_none_or(|value| env::var(name).as_ref() != Ok(value))
-    });
-    names
+/// The names of the project's settings that the learner's shell sets differently than the tests do.
+pub struct ShellSettings {
+    /// Those that `serve` passes on.
+    pub passed: Vec<String>,
+    /// Those that it doesn't, because they may name a real server.
+    pub withheld: Vec<String>,
 }
 
-/// Returns those of the [`overridden_variables`] that hold a relative path, which the service
-/// resolves in the project's directory. `serve` resolves `DATA_DIR` itself.
-pub fn relative_path_variables(course: &Course, stage: &Exercise) -> Vec<String> {
-    const PATH_SUFFIXES: [&str; 5] = ["_CONFIG", "_DIR", "_FILE", "_PATH", "_ROOT"];
-    let mut names = overridden_variables(course, stage);
-    names.retain(|name| {
-        let is_path = PATH_SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
-        let value = env::var_os(name).unwrap_or_default();
-        is_path && name != "DATA_DIR" && !value.is_empty() && Path::new(&value).is_relative()
-    });
-    names
+impl ShellSettings {
+    pub fn of(course: &Course, stage: &Exercise, config: Option<&ProjectConfig>) -> Self {
+        let mut names = shell_settings(course, stage);
+        names.retain(|name| {
+            let in_tests = course.project_of(stage).and_then(|it| it.env.get(name));
+            in_tests.is_none_or(|value| env::var(name).as_ref() != Ok(value))
+        });
+
+        let (passed, withheld) = names.into_iter().partition(|name| {
+            let value = env::var(name).unwrap_or_default();
+            let is_wanted = config.is_some_and(|it| it.passes_variable(name));
+            is_wanted || !may_reach_real_server(name, &value)
+        });
+        Self { passed, withheld }
+    }
+
+    /// Returns the passed settings that hold a relative path, which the service resolves in the
+    /// project's directory. `serve` resolves `DATA_DIR` itself.
+    pub fn relative_paths(&self) -> impl Iterator<Item = &String> {
+        const PATH_SUFFIXES: [&str; 5] = ["_CONFIG", "_DIR", "_FILE", "_PATH", "_ROOT"];
+        self.passed.iter().filter(|name| {
+            let is_path = PATH_SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
+            let value = env::var_os(name).unwrap_or_default();
+            is_path && *name != "DATA_DIR" && !value.is_empty() && Path::new(&value).is_relative()
+        })
+    }
 }
 
 /// Returns the overrides with which `serve` lets the shell's values take precedence.
-pub(crate) fn from_shell(course: &Course, stage: &Exercise) -> Overrides {
-    shell_variables(course, stage)
-        .into_iter()
-        .map(|name| ((&name).into(), env::var_os(name)))
-        .collect()
+pub(crate) fn from_shell(course: &Course, stage: &Exercise, config: &ProjectConfig) -> Overrides {
+    let settings = ShellSettings::of(course, stage, Some(config));
+    let with_value = |name: String| ((&name).into(), env::var_os(name));
+    settings.passed.into_iter().map(with_value).collect()
 }
 
 fn configures_cargo(name: &str) -> bool {

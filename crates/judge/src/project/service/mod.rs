@@ -1,7 +1,10 @@
 //! Builds a project into a service that is ready to start.
 
+mod access;
+mod caches;
 pub(crate) mod companion;
 pub(crate) mod environment;
+mod inheritance;
 pub(crate) mod learner_tests;
 pub(crate) mod packages;
 pub(crate) mod previous;
@@ -46,6 +49,11 @@ pub struct Service {
 }
 
 impl Service {
+    /// Returns the project's `backlings.toml`.
+    pub fn config(&self) -> &ProjectConfig {
+        &self.build.config
+    }
+
     /// Builds the project, and adds the compiler's messages to `verdict`. If the result is `None`,
     /// the verdict says why.
     pub(super) fn build(

@@ -90,7 +90,8 @@ pub(crate) fn run(
     if let Some(shown) = request.judge.invocation.path_to(&replays) {
         set_env(&mut binary.env, SHOWN_REPLAY_VARIABLE, shown);
     }
-    set_env(&mut binary.env, REPLAY_VARIABLE, replays);
+    set_env(&mut binary.env, REPLAY_VARIABLE, &replays);
+    binary.access.allow(replays);
     #[cfg(unix)]
     crate::project::service::stack_dumps::enable(
         &mut binary.env,
@@ -132,6 +133,17 @@ pub(crate) fn tests_for<'a>(
         None => Overrides::new(),
     };
     env.extend(environment::for_tests(request, service, previous.as_ref()));
+
+    binary.access = service.access(&env);
+    if let Some(previous) = &previous {
+        binary.access.allow(&previous.start.dir);
+    }
+    if let Some(companion) = &companion
+        && let Ok(service) = &companion.service
+    {
+        binary.access.merge(service.access(&env));
+    }
+
     binary.env.splice(..0, env);
     verdict.notes.extend(previous.and_then(|it| it.note));
     Ok(Tests { binary, companion })

@@ -7,7 +7,7 @@ use super::stage_tests::tests_for;
 use crate::prebuilt::Executable;
 use crate::project::exercise::{ProjectExercise, StageRequest};
 use crate::project::service::{Service, environment};
-use crate::{JudgeError, Request, Verdict};
+use crate::{Access, JudgeError, Request, Verdict};
 
 /// Builds a project and the stage's test binary, in order to run one of its ignored tests.
 pub(crate) fn build_system(
@@ -33,18 +33,22 @@ pub fn build_project(
 }
 
 impl Service {
-    /// Returns the job that starts the service, and lets others build the project again. It has the
-    /// same configuration as in the tests, unless the learner's own environment overrides that.
-    pub fn into_job(self, course: &Course, stage: &Exercise, limits: Limits) -> Job {
+    /// Returns the job that starts the service and what it may access, and lets others build the
+    /// project again. It has the same configuration as in the tests, unless the learner's own
+    /// environment overrides that.
+    pub fn into_job(self, course: &Course, stage: &Exercise, limits: Limits) -> (Job, Access) {
         let mut env = environment::for_service(course, stage, &self);
-        env.extend(environment::from_shell(course, stage));
-        Job {
+        env.extend(environment::from_shell(course, stage, self.config()));
+        let access = self.access(&env);
+
+        let job = Job {
             args: self.start.args.iter().map(Into::into).collect(),
             program: self.start.program,
             dir: self.start.dir,
             env,
             scratch: None,
             limits,
-        }
+        };
+        (job, access)
     }
 }

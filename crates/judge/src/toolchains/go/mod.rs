@@ -88,15 +88,28 @@ impl<'a> Go<'a> {
     /// unset or empty doesn't override `go env -w`.
     pub(crate) fn overrides(&self) -> Overrides {
         let mut env = Overrides::new();
-        let args = ["env", "GOHOSTOS", "GOHOSTARCH", "GOWORK", "GOVERSION"];
+        let args = [
+            "env",
+            "GOHOSTOS",
+            "GOHOSTARCH",
+            "GOCACHE",
+            "GOMODCACHE",
+            "GOPATH",
+            "GOWORK",
+            "GOVERSION",
+        ];
         let settings = self.query(&args, LOCAL).unwrap_or_default();
         let settings: Vec<&str> = settings.lines().collect();
-        let [os, arch, workspace, version] = settings[..] else {
+        let [os, arch, cache, modules, path, workspace, version] = settings[..] else {
             return env;
         };
 
         set_env(&mut env, "GOOS", os);
         set_env(&mut env, "GOARCH", arch);
+        // These tell us where `go run` has to be able to write.
+        set_env(&mut env, "GOCACHE", cache);
+        set_env(&mut env, "GOMODCACHE", modules);
+        set_env(&mut env, "GOPATH", path);
         let is_too_old = Version::find(version).is_some_and(|version| version < OLDEST);
         if self.text("go.mod").is_none() || is_too_old {
             return env;

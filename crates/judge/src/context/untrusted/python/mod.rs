@@ -3,6 +3,8 @@
 //! The driver imports the guard's modules and deletes their files before it runs any of the answer.
 //! Only Python knows the tests' names, so a receipt belongs to a position in the list of tests.
 
+mod installation;
+
 use std::io;
 use std::path::PathBuf;
 
@@ -12,6 +14,7 @@ use serde_json::json;
 
 use super::receipts::Receipts;
 use crate::Request;
+pub(crate) use installation::installation;
 
 /// The number of receipts that the guard gets, which limits the number of tests in an exercise.
 const MAX_TESTS: usize = 2_000;

@@ -1,0 +1,210 @@
+//! Recognizes a write that the sandbox blocked, from the error that the learner's code reported.
+//!
+//! To the code, such a write looks like any other that the system denies.
+
+use std::path::{Component, Path, PathBuf};
+
+use backlings_base::paths;
+use backlings_course::Exercise;
+use backlings_course::project::config::CONFIG;
+use backlings_judge::{Judge, Verdict};
+use console::strip_ansi_codes;
+
+use crate::compiler_errors::errors;
+
+/// How runtimes report a denied file operation. Their errors for a socket differ, except in Rust, and
+/// so do those of a database or an API that denies a user.
+const DENIALS: [&str; 8] = [
+    "[Errno 13] Permission denied: ",
+    "EACCES: permission denied, ",
+    ": permission denied",
+    ": Permission denied",
+    " (Permission denied)",
+    "AccessDeniedException: /",
+    "Permission denied (os error 13)",
+    "code: 13, kind: PermissionDenied",
+];
+
+/// The denials that aren't about writing a file.
+const OTHER_OPERATIONS: [&str; 5] = [
+    "bind: ",
+    "connect: ",
+    "fork/exec ",
+    "permission denied for ",
+    "rpc error: ",
+];
+
+/// SQLite doesn't say which file it means, or why it can't write there.
+const SQLITE_ERRORS: [&str; 2] = [
+    "unable to open database file",
+    "attempt to write a readonly database",
+];
+
+/// Explains the writes that are blocked for one exercise.
+pub struct BlockedWrites {
+    /// Where the code may write, so that a denial has another cause.
+    own_dirs: Vec<PathBuf>,
+    /// The project's `backlings.toml`, as the learner sees it.
+    config: Option<String>,
+}
+
+/// An error that a blocked write would cause.
+#[derive(Debug, PartialEq, Eq)]
+pub struct BlockedWrite {
+    /// Whether the error names a path outside the code's own directories.
+    pub(crate) is_certain: bool,
+    pub remedy: String,
+}
+
+impl BlockedWrites {
+    /// Returns `None` if the exercise's writes aren't blocked, or the kit explains them.
+    pub fn of(judge: &Judge, exercise: &Exercise) -> Option<Self> {
+        if !judge.blocks_writes(exercise) {
+            return None;
+        }
+
+        let mut own_dirs = vec![judge.cache().to_path_buf()];
+        let mut config = None;
+        if exercise.edits_project() {
+            own_dirs.push(judge.dir().join(exercise.code_dir()));
+            config = Some(paths::shown(format!("{}/{CONFIG}", exercise.code_dir())));
+        }
+        Some(Self { own_dirs, config })
+    }
+
+    /// Searches a verdict's first error or failure.
+    pub(crate) fn in_verdict(&self, verdict: &Verdict) -> Option<BlockedWrite> {
+        let mut texts = vec![&verdict.output];
+        // Python runs a module's top-level code when it loads the file.
+        texts.extend(errors(verdict).next().map(|error| &error.rendered));
+        if let Some(failure) = verdict.first_failure() {
+            texts.extend(failure.trace.as_ref().map(|trace| &trace.summary));
+            texts.extend([&failure.message, &failure.details, &failure.output]);
+        }
+
+        let lines = texts.into_iter().flat_map(|text| text.lines());
+        let found = lines.filter_map(|line| self.in_line(line));
+        found.min_by_key(|write| !write.is_certain)
+    }
+
+    /// Searches one line of the code's output.
+    pub fn in_line(&self, line: &str) -> Option<BlockedWrite> {
+        let line = strip_ansi_codes(line);
+        let has_any = |phrases: &[&str]| phrases.iter().any(|phrase| line.contains(phrase));
+        if has_any(&SQLITE_ERRORS) {
+            let remedy = format!(
+                "Check the path, and create its directory before you open the database. {}",
+                self.rule()
+            );
+            return Some(BlockedWrite {
+                is_certain: false,
+                remedy,
+            });
+        }
+        if !has_any(&DENIALS) || has_any(&OTHER_OPERATIONS) {
+            return None;
+        }
+
+        let paths = paths_in(&line);
+        let outside = paths.iter().rfind(|path| !self.is_own(path));
+        let (is_certain, cause) = match outside {
+            Some(path) => (true, format!("backlings blocked a write to {path}.")),
+            None if paths.is_empty() => (false, "backlings may have blocked a write.".into()),
+            None => return None,
+        };
+        let remedy = format!("{cause} {}", self.rule());
+        Some(BlockedWrite { is_certain, remedy })
+    }
+
+    fn is_own(&self, path: &str) -> bool {
+        let path = Path::new(path);
+        let goes_up = path.components().any(|it| it == Component::ParentDir);
+        !goes_up && self.own_dirs.iter().any(|dir| path.starts_with(dir))
+    }
+
+    fn rule(&self) -> String {
+        match &self.config {
+            Some(config) => format!(
+                "Your service can only write to its own directory, DATA_DIR and TMPDIR. To allow \
+                 another, add `writable = [\"DIR\"]` to {config}."
+            ),
+            None => "Your code can only write to its working directory and TMPDIR.".into(),
+        }
+    }
+}
+
+/// Returns the paths in an error that are absolute or start with `..`. Each one ends at a quote, a colon or
+/// a parenthesis, because it may have spaces.
+fn paths_in(line: &str) -> Vec<&str> {
+    let fields = line.split(['\'', '"', '‘', '’', ':', '(']);
+    let paths = fields.filter_map(|field| {
+        let mut starts = [0]
+            .into_iter()
+            .chain(field.match_indices(' ').map(|(at, _)| at + 1));
+        let start =
+            starts.find(|at| field[*at..].starts_with('/') || field[*at..].starts_with(".."))?;
+        Some(field[start..].trim_end())
+    });
+    paths.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn find(line: &str) -> Option<BlockedWrite> {
+        let writes = BlockedWrites {
+            own_dirs: vec!["/my course/chat".into()],
+            config: Some("chat/backlings.toml".into()),
+        };
+        writes.in_line(line)
+    }
+
+    #[test]
+    fn each_runtimes_error_names_the_path_and_the_key() {
+        for line in [
+            "PermissionError: [Errno 13] Permission denied: '/srv/my logs'",
+            "[Errno 13] Permission denied: '/my course/chat/a' -> '/srv/my logs'",
+            "2027/01/08 10:00:00 mkdir /srv/my logs: permission denied",
+            "Error: EACCES: permission denied, open '/srv/my logs'",
+            "java.io.FileNotFoundException: /srv/my logs (Permission denied)",
+            "java.nio.file.AccessDeniedException: /srv/my logs",
+            "/my course/chat/run.sh: 2: cannot create /srv/my logs: Permission denied",
+        ] {
+            let write = find(line).expect(line);
+            assert!(write.is_certain, "{line}");
+            assert!(write.remedy.contains("to /srv/my logs. "), "{write:?}");
+            assert!(write.remedy.contains("writable = "), "{write:?}");
+        }
+        assert!(
+            find("open /my course/chat/../a: permission denied")
+                .unwrap()
+                .is_certain
+        );
+    }
+
+    #[test]
+    fn an_error_without_a_path_is_uncertain() {
+        for line in [
+            r#"Os { code: 13, kind: PermissionDenied, message: "Permission denied" }"#,
+            "Error: Permission denied (os error 13)",
+            "sqlite3.OperationalError: unable to open database file",
+        ] {
+            assert!(!find(line).expect(line).is_certain, "{line}");
+        }
+    }
+
+    #[test]
+    fn other_denials_are_not_blocked_writes() {
+        for line in [
+            "PermissionError: [Errno 13] Permission denied: '/my course/chat/secret'",
+            "PermissionError: [Errno 13] Permission denied",
+            "listen tcp :80: bind: permission denied",
+            "ERROR: permission denied for table users",
+            "rpc error: code = PermissionDenied desc = scan: permission denied",
+            "GET /admin 403 permission denied",
+        ] {
+            assert_eq!(find(line), None, "{line}");
+        }
+    }
+}
