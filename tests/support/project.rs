@@ -17,6 +17,7 @@ use super::{Exercise, one_line, reuse_toolchain, stderr, stdout, write};
 /// A temporary directory that contains a course and a workspace.
 pub struct TestProject {
     dir: TempDir,
+    is_confined: bool,
 }
 
 impl TestProject {
@@ -24,6 +25,7 @@ impl TestProject {
     pub fn course(exercises: &[Exercise]) -> Self {
         let project = Self {
             dir: TempDir::with_prefix("backlings-").unwrap(),
+            is_confined: true,
         };
         project.write_course(exercises);
         project
@@ -35,6 +37,13 @@ impl TestProject {
         let output = project.init(&[]);
         assert!(output.status.success(), "init: {}", stderr(&output));
         project
+    }
+
+    /// Runs backlings without Landlock, so that the learner's code can report to the test through a file.
+    #[must_use]
+    pub fn unconfined(mut self) -> Self {
+        self.is_confined = false;
+        self
     }
 
     /// Creates a workspace with the exercises `first` and `second`.
@@ -210,6 +219,10 @@ impl TestProject {
     pub fn command_with(&self, program: &Path, args: &[&str]) -> Command {
         let mut command = Command::new(program);
         command.stdin(Stdio::null());
+        if !self.is_confined {
+            #[cfg(target_os = "linux")]
+            super::kernel::without(super::kernel::Feature::Landlock, &mut command);
+        }
 
         // The tests have to pass on machines that lack a part of the sandbox.
         for arg in args {

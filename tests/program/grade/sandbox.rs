@@ -208,10 +208,7 @@ fn a_submission_has_shared_memory_of_its_own() {
 
     let class = Class::new();
     let path = teachers.path();
-    class.submit(
-        "a",
-        &format!("std::fs::File::create_new({path:?}).unwrap(); 42"),
-    );
+    class.submit("a", &format!("std::fs::write({path:?}, \"\").unwrap(); 42"));
     class.expect(0, &[("a", "passed", "")]);
     assert_eq!(fs::read_to_string(path).unwrap(), "precious");
 }

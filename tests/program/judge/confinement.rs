@@ -237,7 +237,7 @@ fn an_answer_and_its_main_write_only_to_their_temporary_directory() {
             std::fs::write(\"own\", \"\").unwrap();
             std::fs::remove_file({decoy:?}).unwrap();
             42
-        }}
+        }}\n\
         fn main() {{ println!(\"main got {{:?}}\", std::fs::write({decoy:?}, \"\").is_ok()); }}"
     );
     project.save("first", &code);

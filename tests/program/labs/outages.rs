@@ -70,7 +70,7 @@ fn loses_the_server() {
 
 #[test]
 fn a_server_that_is_killed_just_before_the_tests_end_is_noticed() {
-    let project = project_with(KILLS_THE_SERVER);
+    let project = project_with(KILLS_THE_SERVER).unconfined();
     let mut command = command(&project, &["run", "cache"]);
     command.env("STARTS", bin(&project).join("starts"));
     let result = result(&command.output().unwrap());

@@ -83,7 +83,7 @@ fn is_waiting(project: &TestProject, stage: &str) -> bool {
 
 /// Passes the second stage's own test with `names`, and returns while its check is at the gate.
 fn waiting_with(names: &str) -> (TestProject, Gate, Terminal) {
-    let project = TestProject::with_script_project();
+    let project = TestProject::with_script_project().unconfined();
     pass(&project, "one", "one");
     let gate = Gate::new(&project);
     save(&project, names);
@@ -188,7 +188,7 @@ fn the_next_stage_starts_from_the_code_that_passed_and_the_check_resumes_with_it
 
 #[test]
 fn an_edit_that_is_undone_during_the_check_does_not_pass_the_stage() {
-    let project = TestProject::with_script_project();
+    let project = TestProject::with_script_project().unconfined();
     pass(&project, "one", "one");
     save(&project, "two");
 

@@ -199,7 +199,8 @@ fn the_syntax_check_for_python_skips_installed_packages() {
 #[test]
 fn the_tests_take_none_of_the_projects_variables_from_the_shell() {
     let project = TestProject::with_script_project();
-    let report = "#!/bin/sh\necho \"${STORE_URL-unset} $OTHER $no_proxy $NO_PROXY\" > seen.log\n";
+    let report =
+        "#!/bin/sh\necho \"${STORE_URL-unset} ${OTHER-unset} $no_proxy $NO_PROXY\" > seen.log\n";
     write(
         &project.own("main.sh"),
         &format!("{report}{}", script("one")),
@@ -209,6 +210,6 @@ fn the_tests_take_none_of_the_projects_variables_from_the_shell() {
     let hosts = "127.0.0.1,localhost,::1,mine";
     assert_eq!(
         project.read_own("seen.log"),
-        format!("unset mine {hosts} {hosts}\n")
+        format!("unset unset {hosts} {hosts}\n")
     );
 }

@@ -89,7 +89,7 @@ fn regression_tests_start_with_the_stage_that_failed_last_time() {
         assert_eq!(libc::sched_setaffinity(0, size_of_val(&cores), &cores), 0);
     }
     let project = TestProject::with_script_project();
-    let log = project.path().join("order");
+    let log = project.own("order.log");
     let logging = format!("echo $BACKLINGS_STAGE >> '{}'\necho", log.display());
     write(
         &project.own("main.sh"),

@@ -23,7 +23,7 @@ fn check(name: &str) {
 const PARTS: [&str; 4] = ["north", "east", "south", "west"];
 
 fn divided() -> TestProject {
-    let project = TestProject::with_uncompiled_project();
+    let project = TestProject::with_uncompiled_project().unconfined();
     let dir = project.course_dir().join("exercises/01_basics/one");
 
     let log = project.path().join("log").display().to_string();

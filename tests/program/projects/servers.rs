@@ -140,11 +140,10 @@ fn the_previous_revision_is_the_code_that_the_stage_began_from() {
         "previous_version = true\nprevious_version_tests = \"previous\"\n",
     );
     let test = "#[test]\nfn previous() {\n    \
-        assert_eq!(output(\"PREVIOUS\"), std::env::var(\"EXPECTED\").unwrap());\n}\n";
+        assert_eq!(output(\"PREVIOUS\"), \"hello one two of my own\");\n}\n";
     project.extend_stage("two", "tests.rs", &format!("{SYSTEM}{test}"));
-    let run = |stage, expected| {
-        let mut command = project.command(&["run", stage]);
-        let output = command.env("EXPECTED", expected).output().unwrap();
+    let run = |stage| {
+        let output = project.run(&["run", stage]);
         (output.status.success(), stdout(&output))
     };
     // The start command doesn't name the build's output, and the build changes the packages.
@@ -161,14 +160,14 @@ fn the_previous_revision_is_the_code_that_the_stage_began_from() {
     project.succeed(&["run", "one"]);
     write(&project.own("names.sh"), &script("one two three"));
     for stage in ["two", "three"] {
-        let (passed, output) = run(stage, "hello one two of my own");
+        let (passed, output) = run(stage);
         assert!(passed, "{output}");
     }
     assert!(!project.read_own("node_modules/builds").contains("previous"));
 
     // The reference grew from its own previous revision, which is compiled and listens on a port.
     project.succeed(&["solution", "three", "--spoil", "--take", "--language=rust"]);
-    let (_, output) = run("two", "");
+    let (_, output) = run("two");
     assert_has(&output, "left: \"listening on ");
     assert_has(&output, "continues from the reference");
     // Its build shares the target directory, but hasn't replaced the current executable.

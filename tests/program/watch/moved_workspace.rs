@@ -119,7 +119,7 @@ fn a_workspace_that_takes_its_place_is_not_changed() {
 
 #[test]
 fn a_test_run_in_progress_is_not_recorded_anywhere() {
-    let project = TestProject::with_two_exercises();
+    let project = TestProject::with_two_exercises().unconfined();
     let started = project.path().join("started");
     let root = project.workspace();
     let answer = format!(

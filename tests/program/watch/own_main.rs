@@ -30,7 +30,7 @@ fn its_output_is_shown_with_a_failure_and_with_a_pass_in_a_panel() {
 #[test]
 fn a_main_that_never_ends_follows_the_verdict_and_is_canceled_by_a_save() {
     let limit = "[limits]\nseconds = 600\n";
-    let project = TestProject::new(&[Exercise::answer("first").with_toml(limit)]);
+    let project = TestProject::new(&[Exercise::answer("first").with_toml(limit)]).unconfined();
     let started = project.path().join("started");
     let main = format!("std::fs::write({started:?}, []).unwrap(); loop {{ std::thread::park() }}");
     let code = format!("pub fn answer() -> u32 {{ 2 }}\nfn main() {{ {main} }}");

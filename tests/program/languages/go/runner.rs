@@ -223,6 +223,7 @@ fn slow_go_watch_mode_ends_a_run_with_the_first_part_that_fails() {
     let Some((project, _)) = learner() else {
         return;
     };
+    let project = project.unconfined();
     let parts = "part = [{ title = 'A', tests = ['One'] }, { title = 'B', tests = ['Many'] }]";
     write(&project.course_dir().join(DIR).join("exercise.toml"), parts);
     // This fills Go's cache.

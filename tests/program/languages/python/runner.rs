@@ -289,7 +289,7 @@ fn slow_python_watch_mode_ends_a_run_with_the_first_part_that_fails() {
     if let Err(error) = Python::find(Path::new(".")) {
         return skip("a Python test", error.what);
     }
-    let project = workspace();
+    let project = workspace().unconfined();
     let parts = "part = [{ title = 'A', tests = ['large'] }, { title = 'B', tests = ['small'] }]";
     write(&project.course_dir().join(DIR).join("exercise.toml"), parts);
 
@@ -391,7 +391,8 @@ fn slow_python_watch_mode_runs_a_main_block_once_it_differs_from_the_stubs() {
 
 #[test]
 #[cfg(target_os = "linux")]
-fn an_answer_cannot_write_outside_its_temporary_directory() {
+#[ignore = "slow tier"]
+fn slow_a_python_answer_cannot_write_outside_its_temporary_directory() {
     use backlings_base::supervise::Protection;
 
     if Python::find(Path::new(".")).is_err() {
