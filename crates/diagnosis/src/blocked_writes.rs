@@ -7,7 +7,7 @@ use std::path::{Component, Path, PathBuf};
 use backlings_base::paths;
 use backlings_course::Exercise;
 use backlings_course::project::config::CONFIG;
-use backlings_judge::{Judge, Verdict};
+use backlings_judge::{Judge, MainRun, Verdict};
 use console::strip_ansi_codes;
 
 use crate::compiler_errors::errors;
@@ -82,6 +82,16 @@ impl BlockedWrites {
             texts.extend([&failure.message, &failure.details, &failure.output]);
         }
 
+        self.in_texts(texts)
+    }
+
+    /// Searches what the learner's `main` printed, and how it ended.
+    pub(crate) fn in_main(&self, run: &MainRun) -> Option<BlockedWrite> {
+        self.in_verdict(&run.ending)
+            .or_else(|| self.in_texts(vec![&run.output]))
+    }
+
+    fn in_texts(&self, texts: Vec<&String>) -> Option<BlockedWrite> {
         let lines = texts.into_iter().flat_map(|text| text.lines());
         let found = lines.filter_map(|line| self.in_line(line));
         found.min_by_key(|write| !write.is_certain)
@@ -92,28 +102,23 @@ impl BlockedWrites {
         let line = strip_ansi_codes(line);
         let has_any = |phrases: &[&str]| phrases.iter().any(|phrase| line.contains(phrase));
         if has_any(&SQLITE_ERRORS) {
-            let remedy = format!(
-                "Check the path, and create its directory before you open the database. {}",
-                self.rule()
-            );
-            return Some(BlockedWrite {
-                is_certain: false,
-                remedy,
-            });
+            let cause = "The database's directory is missing, or backlings blocked the write.";
+            return Some(self.explain(cause, false));
         }
         if !has_any(&DENIALS) || has_any(&OTHER_OPERATIONS) {
             return None;
         }
 
         let paths = paths_in(&line);
-        let outside = paths.iter().rfind(|path| !self.is_own(path));
-        let (is_certain, cause) = match outside {
-            Some(path) => (true, format!("backlings blocked a write to {path}.")),
-            None if paths.is_empty() => (false, "backlings may have blocked a write.".into()),
-            None => return None,
-        };
-        let remedy = format!("{cause} {}", self.rule());
-        Some(BlockedWrite { is_certain, remedy })
+        match paths.iter().rfind(|path| !self.is_own(path)) {
+            Some(path) => {
+                Some(self.explain(&format!("backlings blocked a write to {path}."), true))
+            }
+            None if paths.is_empty() => {
+                Some(self.explain("backlings may have blocked a write.", false))
+            }
+            None => None,
+        }
     }
 
     fn is_own(&self, path: &str) -> bool {
@@ -122,14 +127,15 @@ impl BlockedWrites {
         !goes_up && self.own_dirs.iter().any(|dir| path.starts_with(dir))
     }
 
-    fn rule(&self) -> String {
-        match &self.config {
+    fn explain(&self, cause: &str, is_certain: bool) -> BlockedWrite {
+        let remedy = match &self.config {
             Some(config) => format!(
-                "Your service can only write to its own directory, DATA_DIR and TMPDIR. To allow \
-                 another, add `writable = [\"DIR\"]` to {config}."
+                "{cause} Check the path: your service can only write to its own directory, DATA_DIR \
+                 and TMPDIR. If it needs another, add `writable = [\"DIR\"]` to {config}."
             ),
-            None => "Your code can only write to its working directory and TMPDIR.".into(),
-        }
+            None => format!("{cause} Use a relative path or a temporary file."),
+        };
+        BlockedWrite { is_certain, remedy }
     }
 }
 

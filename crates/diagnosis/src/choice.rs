@@ -36,10 +36,8 @@ pub(crate) fn choose(
         }
         other => other,
     };
-    if let Some(advice) = rule(Rank::Likely)
-        .or(possibly_blocked)
-        .or_else(|| rule(Rank::Error))
-    {
+    let for_error = rule(Rank::Likely).or_else(|| rule(Rank::Error));
+    if let Some(advice) = for_error.or(possibly_blocked) {
         return Some(advice);
     }
 

@@ -4,7 +4,8 @@ use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::advice::Rank;
 use backlings_course::{Course, Exercise};
 use backlings_judge::{
-    Failure, Judge, JudgeStep, KnownMistake, Request, RuleReference, Sources, Verdict, VerdictKind,
+    Failure, Judge, JudgeStep, KnownMistake, MainRun, Request, RuleReference, Sources, Verdict,
+    VerdictKind,
 };
 
 use crate::blocked_writes::{BlockedWrite, BlockedWrites};
@@ -70,6 +71,15 @@ pub fn explain(request: &Request<'_>, verdict: &mut Verdict) {
         request.sources,
         verdict,
     );
+}
+
+/// Explains how the learner's own `main` ended.
+pub fn explain_main(request: &Request<'_>, run: &mut MainRun) {
+    explain(request, &mut run.ending);
+
+    let writes = BlockedWrites::of(request.judge, request.exercise);
+    let blocked = writes.and_then(|writes| writes.in_main(run));
+    run.blocked_write = blocked.map(|write| write.remedy);
 }
 
 /// Returns where to learn more about a verdict's first compiler error.

@@ -15,6 +15,6 @@ mod traces;
 
 pub use blocked_writes::{BlockedWrite, BlockedWrites};
 pub use compiler_errors::{ErrorHelp, HelpSource, hint_for_error};
-pub use explain::{error_help, explain, judge_and_explain};
+pub use explain::{error_help, explain, explain_main, judge_and_explain};
 pub use learner_line::{is_suspicious_warning, is_unused_function, relocate_failure};
 pub use traces::log_line;

@@ -10,6 +10,10 @@ use crate::{sanitize, verdict};
 pub fn lines(run: &MainRun, width: usize, height: usize, style: &Style) -> Vec<String> {
     let room = height.saturating_sub(1);
     let mut error = error_rows(&run.ending, width, style);
+    if let Some(remedy) = &run.blocked_write {
+        let remedy = sanitize::one_line(remedy, &Style::plain());
+        error.splice(..0, style.marked(Mark::Attention, &remedy, width));
+    }
     error.truncate(room);
 
     let output: Vec<&str> = run.output.lines().collect();
@@ -122,6 +126,7 @@ mod tests {
                 kind,
                 ..Verdict::default()
             },
+            blocked_write: None,
         }
     }
 

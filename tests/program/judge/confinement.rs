@@ -238,7 +238,7 @@ fn an_answer_and_its_main_write_only_to_their_temporary_directory() {
             std::fs::remove_file({decoy:?}).unwrap();
             42
         }}\n\
-        fn main() {{ println!(\"main got {{:?}}\", std::fs::write({decoy:?}, \"\").is_ok()); }}"
+        fn main() {{ println!(\"main got {{:?}}\", std::fs::write({decoy:?}, \"\")); }}"
     );
     project.save("first", &code);
 
@@ -246,6 +246,8 @@ fn an_answer_and_its_main_write_only_to_their_temporary_directory() {
     assert_has(&output, "blocked a write");
 
     let watch = Terminal::run(&project.workspace(), project.command(&["watch"]));
-    watch.wait_for_text("main got false");
+    let screen = watch.wait_for_text("main got Err");
+    let (_, of_main) = screen.split_once("Output of your main").unwrap();
+    assert_has(of_main, "blocked a write");
     assert_eq!(fs::read_to_string(decoy).unwrap(), "precious");
 }

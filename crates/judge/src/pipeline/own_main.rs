@@ -77,6 +77,8 @@ pub struct MainRun {
     pub output: String,
     /// How it ended. A pass only means that it returned, so this must never be recorded.
     pub ending: Verdict,
+    /// The explanation of a write that was blocked, once the `diagnosis` crate has added it.
+    pub blocked_write: Option<String>,
 }
 
 impl Request<'_> {
@@ -118,6 +120,7 @@ impl Request<'_> {
         Ok(MainRun {
             output: parts.join("\n").replace(&staged_root, &root),
             ending,
+            blocked_write: None,
         })
     }
 

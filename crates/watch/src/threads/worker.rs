@@ -8,7 +8,7 @@ use std::time::Duration;
 use backlings_base::supervise::{Cancel, cores, run_parallel};
 use backlings_base::sync::lock;
 use backlings_course::{Exercise, Runner};
-use backlings_diagnosis::{explain, judge_and_explain, relocate_failure};
+use backlings_diagnosis::{explain_main, judge_and_explain, relocate_failure};
 use backlings_judge::{
     Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Sources, TestPlan, Unreadable, Verdict,
     VerdictKind, disk_use, linters, needed_servers,
@@ -310,7 +310,7 @@ impl WorkerThread {
         let (course, exercise) = self.shared.exercise(item);
         let request = self.shared.judge.request(course, exercise, sources, cancel);
         if let Ok(mut run) = request.run_main() {
-            explain(&request, &mut run.ending);
+            explain_main(&request, &mut run);
             let event = Event::MainRan(item, Arc::new(run));
             self.shared.send(Message::Work(event));
         }

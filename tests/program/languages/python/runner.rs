@@ -413,7 +413,7 @@ fn slow_a_python_answer_cannot_write_outside_its_temporary_directory() {
     for code in [answer(&write_decoy), write_decoy + &answer("return 2 * n")] {
         write(&own_file(&project), &code);
         let output = one_line(&project.fail(1, &["run", "double"]));
-        assert_has_all(&output, &["blocked a write to", "TMPDIR"]);
+        assert_has_all(&output, &["blocked a write to", "temporary file"]);
     }
     assert_eq!(fs::read_to_string(decoy).unwrap(), "precious");
 }

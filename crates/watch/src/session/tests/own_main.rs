@@ -19,6 +19,7 @@ fn a_new_list_forgets_the_output_for_an_old_item() {
     });
 
     let run = MainRun {
+        blocked_write: None,
         output: "my output".into(),
         ending: verdict(VerdictKind::Passed, "v"),
     };
