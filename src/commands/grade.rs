@@ -46,7 +46,7 @@ pub struct Options {
     #[arg(long, value_enum, conflicts_with = "merge")]
     layout: Option<Layout>,
     /// Mark Blackboard and Gradescope submissions as late after this local time, for example
-    /// "2030-01-31 18:00", or `none` [default: the last run's deadline for the same exercises]
+    /// "2030-01-31 18:00", or `none` [default: the last run's deadline for the same class and exercises]
     #[arg(long, value_name = "TIME", conflicts_with = "merge")]
     due: Option<Due>,
     /// File to save the grades in, so that later runs only grade what changed [default:

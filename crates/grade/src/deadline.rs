@@ -1,4 +1,4 @@
-//! Marks late work. The journal remembers the deadline for later runs of the same exercises.
+//! Marks late work. The journal remembers the deadline for later runs of the same class and exercises.
 
 use std::fs::File;
 use std::path::Path;
@@ -105,13 +105,19 @@ fn restore(class: &mut Class, exercises: &[String], journal: &Path) -> Option<St
     let file = File::open(journal).log_error("opening the journal for its deadline")?;
     let index = Index::read(&file).log_error("reading the journal's deadline")?;
 
+    let is_same_class = is_same_class(class, &index);
     let Some(deadline) = &index.header.as_ref()?.deadline else {
-        return restore_marks(class, exercises, &file, &index);
+        return is_same_class.then(|| restore_marks(class, exercises, &file, &index))?;
     };
     let time = deadline.local_time();
-    if deadline.exercises != exercises {
+    if deadline.exercises != exercises || !is_same_class {
+        let what = if is_same_class {
+            "exercises"
+        } else {
+            "students"
+        };
         return Some(format!(
-            "not using the earlier deadline, {time}, because it was set for other exercises; pass \
+            "not using the earlier deadline, {time}, because it was set for other {what}; pass \
              --due to mark late work"
         ));
     }
@@ -120,6 +126,15 @@ fn restore(class: &mut Class, exercises: &[String], journal: &Path) -> Option<St
     Some(format!(
         "keeping the earlier deadline, {time}; change it with --due, or clear it with `--due none`"
     ))
+}
+
+/// Returns whether most students of the smaller run are in both. Some may submit late or be regraded
+/// alone, and another class may have a few who repeat the course.
+fn is_same_class(class: &Class, index: &Index) -> bool {
+    let names = class.submissions.iter().map(|it| it.name.as_str());
+    let in_both = names.filter(|name| index.lines.contains_key(*name)).count();
+    let smaller = class.submissions.len().min(index.lines.len());
+    smaller == 0 || in_both * 2 > smaller
 }
 
 /// Keeps the marks in a journal from release 0.18 or earlier, which didn't store their deadline.

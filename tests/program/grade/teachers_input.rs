@@ -48,6 +48,21 @@ fn the_deadline_is_kept_for_the_same_exercises_until_it_is_cleared() {
 }
 
 #[test]
+fn the_deadline_is_not_kept_for_another_class_with_one_student_in_common() {
+    let class = blackboard();
+    assert_eq!(late(&class, &["first", "--due=2030-01-02"]).0, 1);
+
+    fs::remove_dir_all(class.path("")).unwrap();
+    class.write(&[
+        ("hw_ben_attempt_2030-09-01-12-00-00_essay.pdf", ""),
+        ("hw_cy_attempt_2030-09-01-12-00-00_essay.pdf", ""),
+    ]);
+    let (count, notes) = late(&class, &["first"]);
+    assert_eq!(count, 0);
+    assert!(notes.contains("set for other students"), "{notes}");
+}
+
+#[test]
 fn the_late_marks_in_a_journal_of_release_0_18_are_kept() {
     let class = blackboard();
     let journal = r#"{"grades_version":1,"course":"0","class":"0","partition":{"number":1,"of":1},"submissions":1,"finished":true,"layout":"blackboard"}
