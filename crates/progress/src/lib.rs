@@ -44,6 +44,7 @@ pub use history::operation::{Operation, OperationKind};
 pub use history::saved_code::Results;
 pub use history::{Entry, Event};
 pub use history_views::activity::{Activity, Round};
+pub use history_views::clock::ClockPeriods;
 pub use history_views::undo_log::{Direction, LaterWork, UndoLog, Undoable};
 pub use model::interview_plan::{Adjustment, InterviewPlan, Task, TaskKind};
 pub use model::languages::Languages;

@@ -2,6 +2,7 @@
 //! records. [`summary`] caches the statistics and the index.
 
 pub(crate) mod activity;
+pub(crate) mod clock;
 pub(crate) mod record_index;
 pub(crate) mod summary;
 pub(crate) mod undo_log;

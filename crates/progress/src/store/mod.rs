@@ -28,6 +28,7 @@ use crate::history::operation::Scope;
 use crate::history::record::Record;
 use crate::history::{self, Entry, Event, Line};
 use crate::history_views::activity::Activity;
+use crate::history_views::clock::ClockPeriods;
 use crate::history_views::record_index::{Place, RecordIndex};
 use crate::history_views::summary::Summarizer;
 use crate::model::change::diff;
@@ -348,6 +349,16 @@ impl Store {
                 each(&line.entry);
             }
         })
+    }
+
+    /// Finds out where in the history the clock was set back.
+    ///
+    /// # Errors
+    /// Fails if the history is unreadable.
+    pub fn clock_periods(&self) -> Result<ClockPeriods, StateError> {
+        let mut periods = ClockPeriods::default();
+        self.replay_lines(|line| periods.add(line))?;
+        Ok(periods)
     }
 
     fn replay_lines(&self, each: impl FnMut(&Line<'_>)) -> Result<(), StateError> {

@@ -107,8 +107,11 @@ pub(super) fn earlier_code(
         }
     }
 
-    candidates.sort_by_key(|code| {
-        let time = code.is_milestone(copy.exercise).then_some(code.snapshot.at);
+    let periods = store.clock_periods()?;
+    candidates.sort_by_cached_key(|code| {
+        let Snapshot { path, hash, at, .. } = &code.snapshot;
+        let period = periods.period_of(&store.snapshot_name(path), hash, *at);
+        let time = code.is_milestone(copy.exercise).then_some((period, *at));
         (code.owner == Owner::Starter, time.is_none(), Reverse(time))
     });
     Ok(candidates)

@@ -303,3 +303,20 @@ fn reviews_and_the_streak_survive_a_pass_with_the_clock_ahead() {
     fs::remove_file(state(&machine.project, "progress.toml.bak")).unwrap();
     assert_eq!(machine.json(&["review"])["begun"], json!(["first"]));
 }
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_restore_brings_back_the_latest_code_after_the_clock_was_set_back() {
+    let machine = Machine::new(project());
+    let project = &machine.project;
+    machine.set_clock(2 * HOUR);
+    project.solve("first");
+    machine.run(&["run", "first"]);
+
+    machine.set_clock(0);
+    let edited = fs::read_to_string(project.file("first")).unwrap() + "// Later work.\n";
+    write(&project.file("first"), &edited);
+    machine.run(&["reset", "first"]);
+    machine.run(&["restore", "first"]);
+    assert_eq!(fs::read_to_string(project.file("first")).unwrap(), edited);
+}
