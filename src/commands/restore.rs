@@ -38,8 +38,6 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
         output::note(note);
     }
     if options.list {
-        let notes = rewind::dismiss_merged_edits(copy, &context.store);
-        notes.iter().for_each(output::note);
         return list(copy, &context.store);
     }
 

@@ -94,7 +94,7 @@ const WATCH: Layers = &[
 ];
 
 const WORKSPACE: Layers = &[
-    &["judging", "repair"],
+    &["judging", "repair", "sync"],
     &[
         "export",
         "feedback",

@@ -19,6 +19,7 @@ pub mod reading;
 pub mod repair;
 pub mod rewind;
 pub mod setup;
+pub mod sync;
 pub mod update;
 
 mod context;

@@ -32,6 +32,21 @@ impl<'a> WorkingCopy<'a> {
         }
     }
 
+    /// Returns the names of the starting code's files. For a project, that is in any language.
+    pub(crate) fn starting_names(&self) -> Vec<String> {
+        let exercise = self.exercise;
+        if !exercise.edits_project() {
+            return exercise.files.clone();
+        }
+
+        let languages = self.course.project_languages(exercise).iter();
+        let starters = languages.flat_map(|language| self.course.starter(exercise, *language));
+        let ticket = exercise
+            .ticket()
+            .and_then(|_| self.course.stub(exercise).ok());
+        starters.chain(ticket).flatten().map(|it| it.name).collect()
+    }
+
     /// Returns the directory for the snapshots of code that is replaced, which all stages of a project
     /// share.
     pub(crate) fn code_folder(&self) -> String {

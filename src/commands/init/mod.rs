@@ -86,6 +86,7 @@ pub(super) fn create(
     );
     // This comes last, so that the editor shows no changes until the learner makes one.
     if created.git {
+        super::shared::opened::sync_with_git(context);
         notes.extend(git_repository::commit_or_explain(context));
     }
 

@@ -13,7 +13,7 @@ use backlings_progress::Store;
 use backlings_ui::{invocation, output};
 use backlings_workspace::projects::{self, TicketRepository};
 use backlings_workspace::setup::{self, CargoPackages};
-use backlings_workspace::{Context, Workspace, answers, git, languages, planning, repair, update};
+use backlings_workspace::{Context, Workspace, answers, languages, planning, repair, sync, update};
 
 use super::load_course;
 use super::opened::{Opened, report_failed_installation};
@@ -106,6 +106,9 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     }
     let recovery_notes = projects::recover_projects(&workspace, &course);
     recovery_notes.iter().for_each(output::note);
+    // A failure is reported when the command is done.
+    let synced = sync::sync_with_git(&workspace, &course, &mut store);
+    synced.notes.iter().for_each(output::note);
 
     let mut context = Context {
         invocation: describe_invocation(&workspace, global),
@@ -132,7 +135,6 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
     projects::repair_mixed_starts(&context)
         .iter()
         .for_each(output::note);
-    git::ignore_copies(&context.workspace, &context.course);
 
     if setup::has_start_script(&context.workspace) {
         let command = invocation::task_command(context.workspace.root());
@@ -249,7 +251,7 @@ pub(crate) fn ticket(
     exercise: &backlings_course::Exercise,
 ) -> anyhow::Result<()> {
     if let Some(ticket) = TicketRepository::of(context, exercise)
-        && let Some(note) = ticket.resume(&context.store)?
+        && let Some(note) = ticket.open()?
     {
         output::note(note);
     }

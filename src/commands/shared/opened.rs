@@ -1,11 +1,11 @@
-//! The workspace that a command has opened. The roadmap's exercises, `ROADMAP.md` and the copies that Git
-//! ignores are brought up to date when the command is done with it, whatever the command has changed.
+//! The workspace that a command has opened. The roadmap's exercises, `ROADMAP.md` and the code that Git
+//! carries are brought up to date when the command is done with it, whatever the command has changed.
 
 use std::ops::{Deref, DerefMut};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use backlings_ui::output;
-use backlings_workspace::{Context, git, rewind, setup};
+use backlings_workspace::{Context, setup, sync};
 
 /// Exercises are installed before and after a command's own work, whose result can't carry the failure.
 static HAS_INSTALLATION_FAILED: AtomicBool = AtomicBool::new(false);
@@ -18,6 +18,14 @@ pub(super) fn report_failed_installation(message: &str) {
 
 pub(crate) fn has_installation_failed() -> bool {
     HAS_INSTALLATION_FAILED.load(Ordering::Relaxed)
+}
+
+pub(crate) fn sync_with_git(context: &mut Context) {
+    let synced = sync::sync_with_git(&context.workspace, &context.course, &mut context.store);
+    synced.notes.iter().for_each(output::note);
+    if let Some(error) = synced.error {
+        output::note(output::describe_error(&error));
+    }
 }
 
 /// The context is only absent while [`Self::into_inner`] takes it.
@@ -55,20 +63,14 @@ impl Drop for Opened {
             notices.dedup();
             notices.iter().for_each(output::note);
 
-            let merged_edits =
-                rewind::merged_edit_notes(&context.workspace, &context.course, &context.store);
-            merged_edits.iter().for_each(output::note);
-
-            if let Some(note) = git::tracked_copies_note(&context.workspace, &context.course) {
-                output::note(note);
-            }
-
             let installation =
                 setup::refresh_roadmap(&context.workspace, &context.course, &context.store);
             installation.notes.iter().for_each(output::note);
             if let Some(failure) = installation.failure {
                 report_failed_installation(&failure);
             }
+
+            sync_with_git(&mut context);
 
             // The command is about to exit, and freeing every exercise would take a tenth of its time.
             std::mem::forget(context.course);

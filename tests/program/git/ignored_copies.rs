@@ -2,17 +2,28 @@
 
 use std::fs;
 
+use backlings_workspace::git::packed::decompress;
+
 use super::committed_project;
 use crate::support::fixtures::projects::pass;
-use crate::support::git::{commit, git, try_git};
-use crate::support::{Exercise, TestProject, assert_has, skip_without_git, write};
+use crate::support::git::{commit, git};
+use crate::support::{Exercise, TestProject, skip_without_git, write};
 
 const SECRET: &str = "made-up-value";
 
-/// Stages everything, and lists the staged files that have the secret.
+/// Stages everything, and lists the staged files that have the secret, even if it is compressed.
 fn leaks(project: &TestProject) -> String {
-    git(&project.workspace(), "add --all");
-    try_git(&project.workspace(), &format!("grep --cached -l {SECRET}")).unwrap_or_default()
+    let root = project.workspace();
+    git(&root, "add --all");
+
+    let mut leaks = String::new();
+    for name in git(&root, "ls-files -z").split_terminator('\0') {
+        let bytes = fs::read(root.join(name)).unwrap();
+        if String::from_utf8_lossy(&decompress(&bytes).unwrap_or(bytes)).contains(SECRET) {
+            leaks += &format!("{name}\n");
+        }
+    }
+    leaks
 }
 
 fn ignore(project: &TestProject, file: &str, rule: &str) {
@@ -55,9 +66,7 @@ fn copies_stay_out_of_git_however_their_file_is_ignored() {
     for (_, file, rule) in cases {
         ignore(&project, file, rule);
     }
-    project.succeed(&["progress"]);
     assert_eq!(leaks(&project), "");
-    assert_has(&git(&project.workspace(), "ls-files"), "starts/two/main.sh");
     assert!(
         project
             .workspace()
@@ -83,7 +92,6 @@ fn a_saved_exception_does_not_bring_a_copy_back() {
     pass(&project, "one", "one");
 
     write(&project.own(".gitignore"), "*.json\n");
-    project.succeed(&["progress"]);
     assert_eq!(leaks(&project), "");
 }
 
@@ -94,31 +102,48 @@ fn an_exercises_ignored_file_stays_out_of_a_later_repository() {
     }
     let project = TestProject::new(&[Exercise::answer("first")]);
     write(&project.folder("first").join("token.txt"), SECRET);
-    write(&project.folder("first").join(".gitignore"), "token.txt");
     project.solve("first");
     project.succeed(&["run", "first"]);
+    write(&project.folder("first").join(".gitignore"), "token.txt");
 
     git(&project.workspace(), "init --quiet");
     assert_eq!(leaks(&project), "");
 }
 
 #[test]
-fn tracked_copies_are_reported_once_with_a_command_that_untracks_them() {
+fn copies_follow_their_file_into_git_and_out_of_it() {
     let Some(project) = committed_project() else {
         return;
     };
     write(&project.own("token"), SECRET);
     pass(&project, "one", "one");
     commit(&project.workspace());
+    project.succeed(&["progress"]);
+    assert!(leaks(&project).starts_with(".backlings/packed/objects/"));
 
     ignore(&project, "projects/counter/.gitignore", "token");
-    let printed = project.succeed(&["progress"]);
-    assert_has(&printed, "projects/counter/token");
-    ignore(&project, ".gitignore", "unrelated");
-    assert!(!project.succeed(&["progress"]).contains("git rm"));
-
-    let command = printed.split('`').find_map(|it| it.strip_prefix("git "));
-    git(&project.workspace(), command.unwrap());
+    git(&project.workspace(), "rm --cached projects/counter/token");
+    project.succeed(&["progress"]);
     assert_eq!(leaks(&project), "");
     assert_eq!(project.read_own("token"), SECRET);
+}
+
+#[test]
+fn an_exported_exercise_leaves_out_what_git_ignores() {
+    if skip_without_git() {
+        return;
+    }
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    git(&project.workspace(), "init --quiet");
+    write(&project.folder("first").join("token.txt"), SECRET);
+    write(&project.folder("first").join("notes.txt"), "");
+    ignore(&project, ".git/info/exclude", "token.txt");
+
+    assert!(
+        project
+            .succeed(&["export", "first", "../out"])
+            .contains("token.txt")
+    );
+    assert!(!project.path().join("out/src/token.txt").exists());
+    assert!(project.path().join("out/src/notes.txt").exists());
 }

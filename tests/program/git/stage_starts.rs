@@ -23,7 +23,9 @@ fn a_snapshot_stands_in_for_a_start_and_without_one_nothing_is_replaced() {
         project.succeed(&["reset", "two"]);
         assert_eq!(project.read_own("main.sh"), script("one own"));
 
-        fs::remove_dir_all(state.join("attempts")).unwrap();
+        for dir in ["attempts", "packed/attempts"] {
+            fs::remove_dir_all(state.join(dir)).unwrap();
+        }
         write(&project.own("main.sh"), "mine");
         assert_has(&project.fail(3, &["reset", "two"]), "is missing");
         assert_eq!(project.read_own("main.sh"), "mine");

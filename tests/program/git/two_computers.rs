@@ -175,6 +175,25 @@ fn a_project_wins_over_a_starter_in_another_language() {
 }
 
 #[test]
+fn replacing_a_project_never_moves_the_other_computers_edit_into_a_copy() {
+    for (command, option) in [
+        ("roadmap --language go", "--no-rebase"),
+        ("reset chat_echo --language go", "--rebase"),
+    ] {
+        let Some(computers) = Computers::new() else {
+            return;
+        };
+        let main = "projects/chat/main.py";
+        let edited = edit(&computers.desktop.join(main), "mine = 1");
+        computers.run(&computers.laptop, command);
+
+        assert_eq!(computers.pull(option), format!("{main}\n"));
+        computers.run(&computers.laptop, "progress");
+        assert_eq!(read(&computers.laptop.join(main)), edited);
+    }
+}
+
+#[test]
 fn two_answers_are_left_to_the_learner_and_a_half_resolved_file_is_saved() {
     let Some(computers) = Computers::new() else {
         return;

@@ -48,6 +48,10 @@ fn the_answer_that_a_review_set_aside_is_graded() {
     fs::rename(class.0.workspace(), class.path("a")).unwrap();
     assert_has_all(&class.dry_run(&[]), &["a review is in progress"]);
     class.expect(0, &[("a", "passed", "")]);
+
+    // A Git repository only has the packed snapshots.
+    fs::remove_dir_all(class.path("a/.backlings/attempts")).unwrap();
+    class.expect(0, &[("a", "passed", "")]);
 }
 
 #[test]

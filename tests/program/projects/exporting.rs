@@ -72,7 +72,7 @@ fn each_stage_gets_a_commit_that_says_whose_code_it_is() {
     assert_has(&git(&dir, "show main~3:main.sh"), "my one");
     assert!(!git(&dir, "log --name-only").contains("key.pem"));
 
-    for saved in ["attempts", "starts/two"] {
+    for saved in ["attempts", "starts/two", "packed"] {
         fs::remove_dir_all(project.workspace().join(".backlings").join(saved)).unwrap();
     }
     assert_has(&export(&project).1, "no longer saved: one, three");
@@ -89,7 +89,7 @@ fn a_regression_pass_gets_no_commit_and_does_not_undo_a_take() {
     assert_log(&project, &["(reference solution)"]);
     assert!(!export(&project).1.contains("no longer saved"));
 
-    for saved in ["attempts", "starts"] {
+    for saved in ["attempts", "starts", "packed"] {
         fs::remove_dir_all(project.workspace().join(".backlings").join(saved)).unwrap();
     }
     assert_log(&project, &["Add the project (includes reference code)"]);
@@ -161,22 +161,30 @@ fn nothing_is_written_without_git_an_identity_or_an_empty_repository() {
 }
 
 #[test]
-fn files_that_a_global_gitignore_keeps_out_of_the_commits_are_named() {
+fn what_the_workspaces_git_ignores_is_left_out_and_named() {
     if skip_without_git() {
         return;
     }
     let project = TestProject::with_script_project();
-    for name in [".a~", ".b~", ".c~", "db/schema.sql"] {
+    for name in ["db/schema.sql", "secret.json", "kept.json"] {
         write(&project.own(name), "text");
     }
-    assert!(!export(&project).1.contains("global gitignore"));
+    pass(&project, "one", "one");
+    git(&project.workspace(), "init");
+    write(
+        &project.workspace().join(".git/info/exclude"),
+        "/projects/*/secret.json\n",
+    );
     let ignore = project.path().join("ignore");
-    write(&ignore, "*.sql\n*~\n");
+    write(&ignore, "*.sql\n");
     let settings = format!("{IDENTITY}[core]\nexcludesFile = {ignore:?}\n");
     let expect_note = || {
         let (mut command, dir) = export_command(&project, &settings);
-        assert_has(&exit_with(0, &mut command), "gitignore: db/schema.sql");
-        assert!(dir.join("db/schema.sql").exists());
+        assert_has(&exit_with(0, &mut command), "them: db/schema.sql");
+        assert!(!dir.join("db/schema.sql").exists() && !dir.join("secret.json").exists());
+        assert!(dir.join("kept.json").exists());
+        let committed = git(&dir, "log --name-only");
+        assert!(!committed.contains("schema.sql") && !committed.contains("secret.json"));
     };
     expect_note();
     for args in ["init", "add main.sh", "commit -m mine"] {

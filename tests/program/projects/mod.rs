@@ -33,7 +33,6 @@ mod serving;
 mod several;
 mod side_stages;
 mod stacks;
-mod ticket_elsewhere;
 mod tickets;
 mod toolchains;
 mod traces;

@@ -11,6 +11,8 @@ use crate::support::{Exercise, TestProject, assert_has, skip_without_git, stderr
 fn cloned() -> (TestProject, PathBuf) {
     let project = TestProject::new(&["one", "two", "three", "four", "five"].map(Exercise::answer));
     project.mark_done("one");
+    // This packs the snapshot, as the command that passes an exercise would.
+    project.succeed(&["progress"]);
     git(&project.workspace(), "init --quiet");
     commit(&project.workspace());
 
@@ -64,7 +66,7 @@ fn a_merge_and_a_rebase_have_no_conflict_and_keep_both_sides() {
 
 #[cfg(unix)]
 #[test]
-fn an_edit_that_git_merges_into_a_snapshot_is_reported_until_it_is_back() {
+fn an_edit_to_a_file_that_a_reset_removed_is_a_conflict() {
     use crate::support::write;
 
     if skip_without_git() {
@@ -87,19 +89,8 @@ fn an_edit_that_git_merges_into_a_snapshot_is_reported_until_it_is_back() {
     git(&workspace, "checkout --quiet start");
     write(&added, "one\ntwo\nthree\n");
     commit(&workspace);
-    git(&workspace, "merge --quiet --no-edit laptop");
-    assert!(!added.exists());
+    crate::support::git::try_git(&workspace, "merge --quiet --no-edit laptop").unwrap_err();
 
-    let note = stderr(&project.run(&["progress"]));
-    assert_has(&note, "projects/counter/added.sh");
-    assert_eq!(stderr(&project.run(&["progress"])), note);
-
-    let command = note.split('`').nth(1).unwrap();
-    run_in(
-        &project,
-        &workspace,
-        &Vec::from_iter(command.split(' ').skip(1)),
-    );
     assert_eq!(fs::read_to_string(&added).unwrap(), "one\ntwo\nthree\n");
 }
 

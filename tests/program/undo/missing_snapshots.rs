@@ -9,6 +9,8 @@ use super::commands::{code, parts_code, project, with_parts};
 use crate::support::{TestProject, assert_has, assert_has_all, write};
 
 fn only_snapshot(project: &TestProject, folder: &str) -> PathBuf {
+    // Otherwise, the next command would unpack the snapshot again.
+    fs::remove_dir_all(project.workspace().join(".backlings/packed")).unwrap();
     entries(&project.workspace().join(".backlings/attempts").join(folder)).remove(0)
 }
 

@@ -7,6 +7,7 @@ use backlings_course::{Course, CourseError, Exercise, Runner};
 use backlings_workspace::STATE;
 use backlings_workspace::files::LAYOUT_FILE;
 use backlings_workspace::files::PYTHON_KIT;
+use backlings_workspace::git::packed::{OBJECTS, PACKED};
 use backlings_workspace::setup::GO_KIT;
 
 use super::names::{canonical, directories, extension, is_topic, is_under_topic, names, split};
@@ -157,6 +158,7 @@ impl<'a> Catalog<'a> {
     fn is_useful_state(&self, path: &str) -> bool {
         directories(path).any(|dir| dir == STATE)
             && ([PROGRESS, LAYOUT_FILE].contains(&split(path).1)
+                || directories(path).take(3).eq([OBJECTS, PACKED, STATE])
                 || directories(path).any(|dir| self.has_snapshots_in(dir)))
     }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use backlings_base::logging::LogError as _;
 use backlings_progress::toml_sides;
 use backlings_workspace::STATE;
+use backlings_workspace::git::packed::{Manifest, OBJECTS, PACKED, decompress};
 
 use super::finding::Answer;
 use super::names::{names, split};
@@ -13,6 +14,7 @@ use super::text::normalize;
 use crate::extract::{Found, PROGRESS, SNAPSHOTS};
 
 const METADATA: &str = "attempt.toml";
+const MAX_UNPACKED_BYTES: usize = 16 << 20;
 
 /// Returns the workspace directory, if `path` is an exercise's file in a workspace.
 fn workspace(path: &str) -> Option<&str> {
@@ -53,15 +55,23 @@ pub(super) fn progress_table(progress: &str, key: &str) -> Option<toml::Table> {
 /// Returns the last passing snapshot of the exercise file at `path`, or else the one that a
 /// review replaced.
 pub(super) fn last_pass(target: &Target<'_>, path: &str, all_files: &[Found]) -> Option<Answer> {
-    let snapshots = under(all_files, &snapshots_dir(target, path)?);
-    let dir = best_snapshot(snapshots)?;
+    let state = format!("{}{STATE}/", workspace(path)?);
+    let folder = snapshots_dir(target, path)?;
+
+    let mut snapshots = unpack(all_files, &state, &folder);
+    for Found { path, bytes } in under(all_files, &format!("{state}{folder}")) {
+        let (path, bytes) = (path.clone(), bytes.clone());
+        snapshots.push(Found { path, bytes });
+    }
+    snapshots.sort_by(|one, two| one.path.cmp(&two.path));
+    let dir = best_snapshot(&snapshots)?;
 
     // A snapshot leaves out the files that weren't edited.
     let mut files = BTreeMap::new();
     for file in &target.stub {
         files.insert(file.name.clone(), file.bytes.clone());
     }
-    for file in under(snapshots, dir) {
+    for file in under(&snapshots, dir) {
         let name = &file.path[dir.len()..];
         if let Some(bytes) = student_file(target, name, file) {
             files.insert(name.into(), bytes);
@@ -77,7 +87,42 @@ pub(super) fn last_pass(target: &Target<'_>, path: &str, all_files: &[Found]) ->
     })
 }
 
-/// Returns the directory with the snapshots of the exercise file at `path`.
+/// Returns the files of the packed snapshots in `folder`, which are all that a Git repository has.
+fn unpack(all_files: &[Found], state: &str, folder: &str) -> Vec<Found> {
+    let packed = format!("{state}{PACKED}/");
+    let read = |found: &Found| decompress(found.bytes.as_ref()?);
+
+    let mut files = Vec::new();
+    let mut total_bytes = 0;
+    // The newest come first, in case the limit is reached.
+    for found in under(all_files, &format!("{packed}{folder}")).iter().rev() {
+        let Some(manifest) = found.bytes.as_deref().and_then(Manifest::parse) else {
+            continue;
+        };
+
+        let metadata =
+            (manifest.metadata.into_iter()).map(|(name, text)| (name, text.into_bytes()));
+        let code = manifest.files.into_iter().filter_map(|(name, file)| {
+            let object = under(all_files, &format!("{packed}{OBJECTS}/{}", file.id)).first()?;
+            Some((name, read(object)?))
+        });
+
+        // The metadata is last, so a snapshot that was cut short is never chosen.
+        for (name, bytes) in code.chain(metadata) {
+            total_bytes += name.len() + bytes.len();
+            if total_bytes > MAX_UNPACKED_BYTES {
+                return files;
+            }
+            files.push(Found {
+                path: format!("{state}{}/{name}", &found.path[packed.len()..]),
+                bytes: Some(bytes),
+            });
+        }
+    }
+    files
+}
+
+/// Returns the directory in the state directory with the snapshots of the exercise file at `path`.
 fn snapshots_dir(target: &Target<'_>, path: &str) -> Option<String> {
     let root = workspace(path)?;
     let (dir, _) = split(path);
@@ -89,7 +134,7 @@ fn snapshots_dir(target: &Target<'_>, path: &str) -> Option<String> {
         exercise_dir = target.exercise.version_key_for(shared) + "/";
     }
 
-    Some(format!("{root}{STATE}/{SNAPSHOTS}/{exercise_dir}"))
+    Some(format!("{SNAPSHOTS}/{exercise_dir}"))
 }
 
 /// Returns the directory of the latest pass, or else of the latest review.

@@ -2,6 +2,7 @@
 
 use backlings_base::clutter::is_clutter;
 use backlings_workspace::files::LAYOUT_FILE;
+use backlings_workspace::git::packed::PACKED;
 use backlings_workspace::{BASE_COPIES, STATE};
 
 /// The entries of a workspace's state directory that say which answers `review` has set aside.
@@ -79,7 +80,7 @@ fn is_routine(parent: &str, name: &str) -> bool {
         ".vscode",
     ];
 
-    let is_unused_state = parent == STATE && ![SNAPSHOTS, PROGRESS].contains(&name);
+    let is_unused_state = parent == STATE && ![SNAPSHOTS, PACKED, PROGRESS].contains(&name);
     // WSL creates this file beside each download that is copied from Windows.
     let is_zone_identifier = name.ends_with(":Zone.Identifier");
 

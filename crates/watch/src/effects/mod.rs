@@ -34,7 +34,7 @@ use backlings_ui::terminal::{Terminal, with_default_stop};
 use backlings_workspace::judging::{self, Occasion};
 use backlings_workspace::projects::TicketRepository;
 use backlings_workspace::reading::{record_solution_use, record_tip};
-use backlings_workspace::{WorkingCopy, Workspace, answers, feedback, git, rewind, setup};
+use backlings_workspace::{WorkingCopy, Workspace, answers, feedback, rewind, setup, sync};
 use jiff::Timestamp;
 
 use crate::exercise_list::ExerciseList;
@@ -314,6 +314,12 @@ impl EffectRunner {
         Ok(events)
     }
 
+    /// Returns the notes. A failure is only logged, and the next command reports it.
+    pub(super) fn sync_with_git(&mut self) -> Vec<String> {
+        let course = self.exercise_list.course();
+        sync::sync_with_git(&self.workspace, course, &mut self.store).notes
+    }
+
     /// Picks up progress changes made by other processes.
     pub(super) fn refresh(&mut self) -> Vec<Event> {
         let mut events = Vec::new();
@@ -325,7 +331,6 @@ impl EffectRunner {
         }
 
         events.extend(self.update_index().into_iter().map(Event::warning));
-        events.extend(git::tracked_copies_note(&self.workspace, self.course()).map(Event::warning));
         events.extend(self.reason_to_reload().map(Event::Outdated));
         events.push(self.schedule_status());
         events.extend(self.notices());
@@ -467,7 +472,7 @@ impl EffectRunner {
             );
         }
 
-        match ticket.resume(&self.store) {
+        match ticket.open() {
             Ok(None) => Ok(None),
             Ok(Some(note)) => {
                 self.files.follow_ticket();

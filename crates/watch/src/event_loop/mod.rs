@@ -21,7 +21,7 @@ use backlings_ui::keyboard::{Input, Key};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Screen, Style};
 use backlings_workspace::reading::seen_tips;
-use backlings_workspace::{Context, answers, git, rewind};
+use backlings_workspace::{Context, answers};
 
 use crate::effects::mode::Mode;
 use crate::effects::reload::{self, Reopen};
@@ -147,7 +147,6 @@ pub fn run(mut context: Context, options: Options, reopen: Reopen<'_>) -> anyhow
         screen,
         transcript: view::Transcript::default(),
         clone_saved: None,
-        merged_edit_notes: Vec::new(),
         arrivals: Arrivals::default(),
         runner,
         guard,
@@ -192,8 +191,6 @@ struct Watch {
     transcript: view::Transcript,
     /// The item whose copy in the clone was last checked, and when that copy was saved.
     clone_saved: Option<(usize, SystemTime)>,
-    /// The notes about merged edits that this session has shown.
-    merged_edit_notes: Vec<String>,
     arrivals: Arrivals,
     runner: EffectRunner,
     guard: WorkspaceGuard,
@@ -287,7 +284,7 @@ impl Watch {
 
             if let Some(end) = self.end {
                 self.runner.update_index();
-                git::ignore_copies(&self.runner.workspace, self.runner.course());
+                self.runner.sync_with_git();
                 return self.finish(end);
             }
             if let Some(reason) = self.reload.take() {
@@ -408,23 +405,20 @@ impl Watch {
             self.event(Event::DeferredNotice(notice));
         }
         self.check_clone();
-        self.check_merged_edits();
+        self.sync_with_git();
         self.event(Event::Tick);
     }
 
-    /// Waits until the session is idle, because the files that Git has merged start a run, which clears the
-    /// notice.
-    fn check_merged_edits(&mut self) {
-        if self.session.is_busy() || self.reload.is_some() || self.session.overlay.is_some() {
+    /// Waits until the session is idle, so that it never delays a verdict and no run clears its notice.
+    fn sync_with_git(&mut self) {
+        if self.session.is_busy() || self.reload.is_some() {
             return;
         }
 
-        let runner = &self.runner;
-        let notes = rewind::merged_edit_notes(&runner.workspace, runner.course(), &runner.store);
-        if !notes.is_empty() && notes != self.merged_edit_notes {
+        let notes = self.runner.sync_with_git();
+        if !notes.is_empty() {
             self.event(Event::warning(notes.join(" ")));
         }
-        self.merged_edit_notes = notes;
     }
 
     fn handle_message(&mut self, message: Message) -> anyhow::Result<()> {

@@ -18,7 +18,8 @@ pub(crate) const INSTALLATION_MERGES: &str =
 /// A union merge keeps the lines of both sides, and needs no configuration. The readers of these files
 /// expect that. Ignored files are listed too, because older workspaces track them.
 ///
-/// Source code would no longer work, so a binary merge keeps one side's file whole.
+/// Source code would no longer work, so a binary merge keeps one side's file whole. Git tracks the
+/// plain snapshots and starts of releases up to 0.19.
 pub const MERGES: &str = "/.backlings/** merge=union\n\
     /.backlings/history.jsonl eol=lf\n\
     /.backlings/progress.toml eol=lf\n\

@@ -54,9 +54,10 @@ pub(crate) use error::ResetError;
 pub(crate) use notes::{Notes, is_note, split_notes};
 pub(crate) use provenance::{Provided, has_later_reference};
 pub(crate) use replace::Replacement;
-pub(crate) use snapshot::{load_tree, snapshot_contents};
+pub(crate) use snapshot::{left_behind_remark, load_to_restore, load_tree, snapshot_contents};
 pub(crate) use starter::{Starter, is_left_out};
 pub(crate) use starts::{Starts, StartsDir};
+pub(crate) use ticket::sync_tickets;
 pub(crate) use waits::end_wait;
 
 /// The learner's code for a stage or a ticket, and the course's code that can replace it.

@@ -10,7 +10,7 @@ use backlings_progress::{Damage, StateError, Store};
 use super::error::{ResetError, StartDamage};
 use super::joining::reference_start;
 use super::side_stage::numbered_stages_after;
-use super::snapshot::load_tree;
+use super::snapshot::{keep_current, left_behind_remark, load_tree};
 use super::starts::StartsDir;
 use super::{ProjectCode, project_language, starter_language};
 use crate::{Context, git};
@@ -62,6 +62,19 @@ impl ProjectCode<'_> {
         self.start()
     }
 
+    /// Names the learner's files that [`Self::start_to_restore`] has no copy of.
+    pub(crate) fn incomplete_start_remark(&self, store: &Store) -> Option<String> {
+        let starts = StartsDir::of(self.workspace);
+        let earlier = self.course.earlier_stages(self.stage).into_iter().rev();
+        let mut stages = [self.stage].into_iter().chain(earlier);
+        let stage = stages.find(|stage| starts.has_begun(stage))?;
+
+        let missing = self.without_ignored(starts.missing_files(stage));
+        let project = ProjectCode { stage, ..*self };
+        let is_incomplete = !missing.is_empty() && project.identical_copy(store).is_none();
+        is_incomplete.then(|| left_behind_remark(&missing))
+    }
+
     fn repair_start(&self, store: &Store) -> Result<(), ResetError> {
         let code = self.start_to_restore(store)?;
         let _lock = self.workspace.state_dir().lock()?;
@@ -77,6 +90,12 @@ impl ProjectCode<'_> {
         let damage = if starts.is_mixed(self.stage) {
             StartDamage::Mixed
         } else if !missing_files.is_empty() {
+            let required = self.working_copy().starting_names();
+            if !missing_files.iter().any(|name| required.contains(name)) {
+                let dir = self.workspace.project_dir(self.stage);
+                let copy = self.identical_copy(store);
+                return Ok(copy.or_else(|| Some(keep_current(start, &missing_files, &dir))));
+            }
             StartDamage::Incomplete(missing_files)
         } else if start.files.is_empty() {
             if !self.should_have_begun(store)? {

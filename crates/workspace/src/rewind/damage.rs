@@ -33,18 +33,18 @@ pub(super) fn check(
     }
 
     let path = copy.workspace.display_path(&snapshot.path);
-    let names = first_few(&missing);
-    let required = required_files(copy);
+    let mut required = copy.starting_names();
+    required.retain(|name| !name.starts_with('.'));
     if missing
         .iter()
         .any(|name| required.contains(&files::current_file_name(copy.exercise, name)))
     {
+        let names = first_few(&missing);
         bail!(
             "{names} is missing from the snapshot {path}, so nothing was changed. {HOW_TO_FETCH}"
         );
     }
-    Ok((!missing.is_empty())
-        .then(|| format!("{names} didn't come back, because the snapshot {path} is incomplete.")))
+    Ok((!missing.is_empty()).then(|| projects::left_behind_remark(&missing)))
 }
 
 /// Returns the names of the files that a snapshot has lost.
@@ -70,20 +70,4 @@ pub(super) fn missing_files(
              Choose one side with `git restore --source COMMIT {path}`"
         ),
     }
-}
-
-/// Returns the files of the starting code, in any language.
-fn required_files(copy: WorkingCopy<'_>) -> Vec<String> {
-    let course = copy.course;
-    let exercise = copy.exercise;
-    if !exercise.edits_project() {
-        return exercise.files.clone();
-    }
-
-    let languages = course.project_languages(exercise).iter();
-    languages
-        .flat_map(|language| course.starter(exercise, *language).unwrap_or_default())
-        .map(|file| file.name)
-        .filter(|name| !name.starts_with('.'))
-        .collect()
 }

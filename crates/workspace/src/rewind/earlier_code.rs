@@ -302,7 +302,7 @@ pub fn compare(
     if copy.exercise.edits_project() {
         return Ok(Comparison {
             current: ProjectTree::read(&dir)?.files,
-            earlier: projects::load_tree(snapshot, store)?.files,
+            earlier: projects::load_to_restore(snapshot, &dir, store)?.files,
         });
     }
 

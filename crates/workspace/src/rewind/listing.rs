@@ -10,9 +10,9 @@ use backlings_progress::{Results, Snapshot, StateError, Store};
 
 use super::earlier_code::{EarlierCode, Origin, earlier_code, load_snapshot};
 use super::owner::Owner;
+use crate::WorkingCopy;
 use crate::files;
 use crate::projects::{self, TicketRepository};
-use crate::{WorkingCopy, git};
 
 /// A row of `restore --list`.
 #[derive(Debug)]
@@ -35,7 +35,6 @@ pub fn list_code(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<ListedCode>
     numbered.sort_by_key(|(_, code)| Reverse(achievement(code)));
 
     let ticket = TicketRepository::new(copy.workspace, copy.course, copy.exercise);
-    let merged_edits = git::merged_edits(copy.workspace, copy.course);
 
     let mut seen = HashSet::new();
     let mut rows = Vec::new();
@@ -50,15 +49,10 @@ pub fn list_code(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<ListedCode>
             continue;
         }
 
-        let mut description = describe_code(copy.exercise, &code);
-        let dir = copy.workspace.relative_path(&snapshot.path);
-        if merged_edits.iter().any(|edit| edit.snapshot == dir) {
-            description += ", with a merged edit";
-        }
         rows.push(ListedCode {
             number,
             owner: code.owner,
-            description,
+            description: describe_code(copy.exercise, &code),
             snapshot: code.snapshot,
         });
     }

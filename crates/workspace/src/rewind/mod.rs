@@ -8,7 +8,6 @@ mod interview;
 mod later_stages;
 mod listing;
 mod losses;
-mod merged_edits;
 mod owner;
 mod preview;
 mod reset;
@@ -30,7 +29,6 @@ pub use interview::reset_for_interview;
 pub use later_stages::lost_to_take;
 pub use listing::{ListedCode, list_code};
 pub use losses::Losses;
-pub use merged_edits::{dismiss_merged_edits, merged_edit_notes};
 pub use owner::Owner;
 pub use preview::{PartPreview, ResetPreview, lost_to_reset, lost_to_starting_code};
 pub use reset::{

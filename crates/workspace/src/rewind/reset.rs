@@ -164,7 +164,9 @@ fn restore_project_start(
         ..Replacement::new(code, starts, why)
     };
 
+    let remark = project.incomplete_start_remark(store);
     let mut saved = project.replace(replacement, store)?;
+    saved.remarks.extend(remark);
     if let Some(ticket) = ticket {
         ticket
             .reset(&mut saved, store)
@@ -280,7 +282,8 @@ fn go_back_to(
     store: &mut Store,
 ) -> anyhow::Result<Saved> {
     if let Some(project) = ProjectCode::edited_in(copy) {
-        let new = Replacement::new(projects::load_tree(snapshot, store)?, Vec::new(), "reset");
+        let code = projects::load_to_restore(snapshot, &projects::code_location(copy), store)?;
+        let new = Replacement::new(code, Vec::new(), "reset");
         return Ok(project.replace(new, store)?);
     }
 

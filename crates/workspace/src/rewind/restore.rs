@@ -159,7 +159,7 @@ fn restore_files(
     let ticket = TicketRepository::new(copy.workspace, copy.course, copy.exercise);
     let ticket = ticket.filter(|it| it.was_kept_with(&snapshot.path));
 
-    let code = projects::load_tree(snapshot, store)?;
+    let code = projects::load_to_restore(snapshot, &projects::code_location(copy), store)?;
     let has_work_in_git = ticket
         .as_ref()
         .is_some_and(TicketRepository::has_work_in_git);

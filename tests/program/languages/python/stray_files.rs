@@ -45,7 +45,7 @@ fn snapshots_and_exports_have_only_the_files_that_an_answer_uses() {
     add_files(&project);
     let attempts = project.workspace().join(".backlings/attempts");
     project.succeed(&["reset", "double"]);
-    assert_eq!(files_in(&attempts), [""; 0]);
+    assert_eq!(files_in(&attempts), [".gitignore"]);
 
     write(&own_file(&project), &answer(USES_FILES));
     let exported = project.path().join("exported");

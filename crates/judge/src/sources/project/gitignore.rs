@@ -90,10 +90,25 @@ pub struct Rules {
 impl Rules {
     /// Adds the next file above the project.
     pub(super) fn add_outer(&mut self, to_project: &str, contents: &[u8]) {
+        self.push_outer(to_project, RuleFile::parse(contents));
+    }
+
+    /// Adds the files of a `repository` that apply to the project, whose path in it is `dir`.
+    pub fn add_enclosing(&mut self, repository: &Self, dir: &str) {
+        for (above, files) in repository.own.iter().rev() {
+            if let Some(to_project) = dir.strip_prefix(above) {
+                for file in files.iter().rev() {
+                    self.push_outer(to_project, file.clone());
+                }
+            }
+        }
+    }
+
+    fn push_outer(&mut self, to_project: &str, file: RuleFile) {
         let config = format!("{to_project}{CONFIG}");
         // A rule such as `projects/**` keeps the whole project out of the workspace's repository.
         // It says nothing about which of its files are source code.
-        let file = RuleFile::parse(contents).without_rules_for(&config);
+        let file = file.without_rules_for(&config);
         self.outer.push((to_project.into(), file));
     }
 
@@ -122,7 +137,7 @@ impl Rules {
     }
 
     /// Returns whether a `!` rule includes `path`.
-    pub fn includes(&self, path: &str) -> bool {
+    pub(super) fn includes(&self, path: &str) -> bool {
         self.deciding_rule(path).is_some_and(Glob::is_whitelist)
     }
 

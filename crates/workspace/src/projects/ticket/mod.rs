@@ -1,8 +1,8 @@
 //! Opens tickets, and replaces their Git repositories along with their code.
 
+mod packed;
 mod repository;
 mod switch;
-mod work_elsewhere;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -21,6 +21,8 @@ use tempfile::TempDir;
 use super::provenance::code_hash;
 use crate::files::{self, Replaced, Saved, Version};
 use crate::{Context, Workspace};
+
+pub(crate) use packed::sync_tickets;
 
 /// A ticket in a workspace, whether it is open, put aside or new.
 pub struct TicketRepository<'a> {
@@ -104,6 +106,19 @@ impl<'a> TicketRepository<'a> {
     }
 
     fn switch(&self) -> anyhow::Result<Option<PathBuf>> {
+        self.create_if_new()?;
+        let aside = switch::put_aside(&self.dirs)?;
+        switch::bring_back(&self.dirs, &self.ticket.name)?;
+        Ok(aside)
+    }
+
+    /// Returns whether the ticket's files may be in two places.
+    fn is_being_switched(&self) -> bool {
+        self.dirs.owner().as_ref() == Some(&self.ticket.name) && self.saved_dir().exists()
+    }
+
+    /// Creates the ticket where those that are put aside are.
+    fn create_if_new(&self) -> anyhow::Result<()> {
         // The workspace may be a repository too, and Git would take a ticket for a submodule.
         let ignore = self.workspace.root().join(TICKETS).join(".gitignore");
         if !ignore.exists() {
@@ -113,9 +128,7 @@ impl<'a> TicketRepository<'a> {
             let new = self.create()?;
             fs::rename(new.path(), self.saved_dir())?;
         }
-        let aside = switch::put_aside(&self.dirs)?;
-        switch::bring_back(&self.dirs, &self.ticket.name)?;
-        Ok(aside)
+        Ok(())
     }
 
     /// Returns whether the repository has commits, branches, stashes or staged changes that a new one

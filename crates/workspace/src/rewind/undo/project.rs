@@ -98,7 +98,11 @@ fn former_code(
             }
             ProjectTree::read(&projects::code_location(copy))?
         }
-        FormerCode::Snapshot(name) => projects::load_tree(&store.snapshot(name)?, store)?,
+        FormerCode::Snapshot(name) => projects::load_to_restore(
+            &store.snapshot(name)?,
+            &projects::code_location(copy),
+            store,
+        )?,
         FormerCode::Starter(language) => copy.course.starter(copy.exercise, *language)?.into(),
         FormerCode::TicketStub => copy.course.stub(copy.exercise)?.into(),
         FormerCode::Empty => ProjectTree::default(),
