@@ -38,7 +38,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     if exercise.edits_project() {
         export_stage(&context, exercise, sources, options)
     } else {
-        export_exercise(&context, exercise, &sources, &options.dir)
+        export_exercise(&context, exercise, sources, &options.dir)
     }
 }
 
@@ -95,10 +95,11 @@ fn export_stage(
 fn export_exercise(
     context: &Context,
     exercise: &Exercise,
-    sources: &Sources,
+    mut sources: Sources,
     dir: &Path,
 ) -> anyhow::Result<()> {
-    let project = Project::new(&context.course, &official::bundle(), exercise, sources)?;
+    let omission = export::leave_out_ignored(&context.workspace, exercise, &mut sources);
+    let project = Project::new(&context.course, &official::bundle(), exercise, &sources)?;
     project.write(dir)?;
 
     let judge = context.judge()?;
@@ -127,5 +128,6 @@ fn export_exercise(
     }
     lines.push(String::new());
     lines.push("The project is a copy, so editing it doesn't change your workspace.".into());
+    lines.extend(omission);
     output::lines(lines)
 }

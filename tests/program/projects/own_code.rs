@@ -164,7 +164,7 @@ fn modes_and_links_are_kept_and_nothing_is_written_through_a_link() {
 
     let dir = project.path().join("portfolio");
     let output = project.succeed(&["export", "one", dir.to_str().unwrap()]);
-    assert_has(&output, "because of .gitignore: .env");
+    assert_has(&output, "Git ignores them: .env");
     assert_has(&output, "aren't in the copy: backlings.toml, broken, src");
     let left_out = [".env", ".vscode", "settings.json", "AGENTS.md"];
     before.retain(|name, _| !left_out.iter().any(|it| name.ends_with(it)));

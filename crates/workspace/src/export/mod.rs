@@ -5,6 +5,7 @@
 //! crates that they use go into `kit`, and data files go where cargo runs the tests.
 
 mod dependencies;
+mod destination;
 mod licenses;
 mod main_function;
 mod plain;
@@ -14,20 +15,23 @@ mod stage;
 use std::fmt::Write as _;
 use std::fs;
 use std::io::{self, Write as _};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use backlings_base::clutter::is_new_or_empty;
-use backlings_base::exit::bail_usage;
 use backlings_base::fs_util;
-use backlings_base::paths::nearest_existing;
+use backlings_base::text::first_few;
 use backlings_course::python::KIT;
 use backlings_course::{Bundle, Course, Exercise, File, Runner, go};
+use backlings_judge::gitignore::Rules;
 use backlings_judge::{Sources, Toolchain};
 
+use crate::git::IgnoreFiles;
 use crate::{Workspace, setup};
 use dependencies::Dependencies;
 
+pub use destination::check_dir;
 pub use stage::export_stage;
+
+const LEFT_OUT: &str = "Left out because Git ignores them";
 
 /// The files of a standalone project, named by their paths in it.
 pub struct Project {
@@ -119,11 +123,13 @@ impl Project {
 
     /// Writes the project into `dir`. It never replaces an existing file.
     pub fn write(&self, dir: &Path) -> anyhow::Result<()> {
-        for file in &self.files {
-            let path = dir.join(&file.name);
-            create(&path, &file.bytes).map_err(|error| cannot_create(&path, &error))?;
-        }
-        Ok(())
+        destination::write_or_clean_up(dir, || {
+            for file in &self.files {
+                let path = dir.join(&file.name);
+                create(&path, &file.bytes).map_err(|error| cannot_create(&path, &error))?;
+            }
+            Ok(())
+        })
     }
 
     /// Has cargo reduce the lock file in `dir` to the project's own dependencies, without using the
@@ -184,27 +190,25 @@ fn manifest(
     text + "\n# This keeps cargo from looking for a workspace in a parent directory.\n[workspace]\n"
 }
 
-/// Checks that exporting to `dir` would neither overwrite anything nor add files to an
-/// exercise.
-pub fn check_dir(workspace: &Workspace, dir: &Path) -> anyhow::Result<()> {
-    let name = dir.display();
-    if dir.exists() && !dir.is_dir() {
-        bail_usage!("{name} is not a directory; choose a new or empty directory");
-    }
-    if is_new_or_empty(dir).is_ok_and(|is_empty| !is_empty) {
-        bail_usage!("{name} is not empty; choose a new or empty directory");
-    }
+/// Removes the added files that Git ignores from an exercise's `sources`, and returns a sentence about them.
+pub fn leave_out_ignored(
+    workspace: &Workspace,
+    exercise: &Exercise,
+    sources: &mut Sources,
+) -> Option<String> {
+    let mut ignore_files = IgnoreFiles::of(workspace);
+    let dir = exercise.dir();
+    // A rule such as `exercises/` says nothing about the single files.
+    let is_all_ignored = ignore_files.ignores(&exercise.main_path());
+    let mut rules = Rules::default();
+    ignore_files.add_rules_for(&dir, &mut rules);
 
-    let nearest_dir = nearest_existing(dir);
-    let is_inside = |managed_dir: PathBuf| match (&nearest_dir, managed_dir.canonicalize()) {
-        (Some(nearest_dir), Ok(managed_dir)) => nearest_dir.starts_with(managed_dir),
-        _ => false,
+    let is_ignored = |file: &mut File| {
+        let name = &file.name;
+        !exercise.files.contains(name)
+            && (rules.ignores(name)
+                || (!is_all_ignored && ignore_files.ignores(&format!("{dir}/{name}"))))
     };
-    if is_inside(workspace.root().join("exercises")) || is_inside(workspace.state()) {
-        bail_usage!(
-            "{name} is inside a directory that backlings manages; choose one outside `exercises` \
-             and `.backlings`"
-        );
-    }
-    Ok(())
+    let ignored = Vec::from_iter(sources.files.extract_if(.., is_ignored).map(|it| it.name));
+    (!ignored.is_empty()).then(|| format!("{LEFT_OUT}: {}", first_few(&ignored)))
 }

@@ -1,9 +1,6 @@
 //! Creates a repository with a commit for each revision of a project.
 
-use std::fs;
-
 use anyhow::Context as _;
-use backlings_base::logging::LogError;
 use backlings_base::text::{count, first_few};
 use backlings_judge::ProjectTree;
 use jiff::Timestamp;
@@ -19,7 +16,7 @@ struct Identity {
 }
 
 /// Commits the timeline's revisions, and then `current` if it differs from the last one. Returns
-/// sentences about the result. The working tree is left for the caller to write.
+/// sentences about the result. The working tree stays as it is.
 pub(super) fn create(
     project: Git<'_>,
     export: Git<'_>,
@@ -60,10 +57,8 @@ pub(super) fn create(
     Ok(notes)
 }
 
-/// Creates the repository, and returns who its commits are by. Without an identity, it leaves
-/// nothing behind.
+/// Creates the repository, and returns who its commits are by.
 fn init_with_identity(project: Git<'_>, export: Git<'_>) -> anyhow::Result<Identity> {
-    let had_dir = export.0.exists();
     let had_repository = export.is_top_level();
 
     // Settings such as `includeIf "gitdir:..."` only apply once the repository exists.
@@ -76,13 +71,6 @@ fn init_with_identity(project: Git<'_>, export: Git<'_>) -> anyhow::Result<Ident
         [export, project]
     };
     let author = lookup_order.into_iter().find_map(identity);
-
-    if author.is_none() && !had_repository {
-        fs::remove_dir_all(export.0.join(".git")).log_error("removing the new repository");
-        if !had_dir {
-            let _ = fs::remove_dir(export.0);
-        }
-    }
     author.context(
         "Git doesn't know who you are; run `git config --global user.name \"Your Name\"` and `git \
          config --global user.email you@example.com`, then export again",

@@ -16,8 +16,10 @@ use backlings_base::text::first_few;
 use backlings_course::Exercise;
 use backlings_judge::{ProjectListing, ProjectTree, Sources, list_project, project_config};
 
-use crate::Context;
+use super::destination::write_or_clean_up;
+use crate::git::IgnoreFiles;
 use crate::projects::Provided;
+use crate::{Context, Workspace};
 use git::Git;
 use timeline::{Archive, Timeline};
 
@@ -29,9 +31,10 @@ pub fn export_stage(
     dir: &Path,
     with_history: bool,
 ) -> anyhow::Result<Vec<String>> {
-    let listing = list_project(&context.workspace.project_dir(stage))?;
+    let mut listing = list_project(&context.workspace.project_dir(stage))?;
     let config = project_config(&listing.root, &sources.files);
     let mut tree = ProjectTree::new(sources.files, listing.attributes.clone());
+    leave_out_ignored(&context.workspace, stage, &mut listing, &mut tree);
 
     let archive = Archive {
         context,
@@ -46,15 +49,16 @@ pub fn export_stage(
     let timeline = archive.timeline()?;
     let has_new_readme = readme::replace(&archive, &timeline.now, &mut tree)?;
 
-    let mut notes = Vec::new();
-    if with_history {
-        notes = write_history(&archive, timeline, &tree, dir)?;
-    }
-    tree.write(dir)
-        .map_err(|error| super::cannot_create(dir, &error))?;
-    if with_history {
-        notes.extend(hidden_from_git(Git(dir))?);
-    }
+    // The commits come last, because those in a repository that was already there can't be taken back.
+    let mut notes = write_or_clean_up(dir, || {
+        tree.write(dir)
+            .map_err(|error| super::cannot_create(dir, &error))?;
+        if with_history {
+            write_history(&archive, timeline, &tree, dir)
+        } else {
+            Ok(Vec::new())
+        }
+    })?;
 
     if has_new_readme {
         notes.push("Its README.md is new, and describes the stages so far.".into());
@@ -63,6 +67,28 @@ pub fn export_stage(
     }
     notes.extend(omissions(listing, dir)?);
     Ok(notes)
+}
+
+/// A listing only knows the workspace's `.gitignore` files, so this applies the rest of Git's rules.
+fn leave_out_ignored(
+    workspace: &Workspace,
+    stage: &Exercise,
+    listing: &mut ProjectListing,
+    tree: &mut ProjectTree,
+) {
+    IgnoreFiles::of(workspace).add_rules_for(&stage.code_dir(), &mut listing.rules);
+    let rules = &listing.rules;
+
+    let ignored = tree.names().filter(|name| rules.ignores(name));
+    listing.ignored.extend(ignored.cloned());
+    listing
+        .attributes
+        .links
+        .retain(|name, _| !rules.ignores(name));
+
+    tree.retain(|name| !rules.ignores(name));
+    let dirs = &mut tree.attributes.dirs;
+    dirs.retain(|name, _| !rules.ignores(&format!("{name}/")));
 }
 
 /// Creates the repository in `dir`, from the project's own one or else from the timeline. Returns
@@ -93,30 +119,6 @@ fn write_history(
     commits::create(project, export, &timeline, current)
 }
 
-/// Returns a sentence about the copied files that are in no commit and not in `git status` either.
-fn hidden_from_git(export: Git<'_>) -> anyhow::Result<Option<String>> {
-    let args = [
-        "ls-files",
-        "-z",
-        "--others",
-        "--ignored",
-        "--exclude-standard",
-    ];
-    let listing = export.run(&args)?;
-    let mut names: Vec<String> = listing.split_terminator('\0').map(String::from).collect();
-    if names.is_empty() {
-        return Ok(None);
-    }
-
-    // Only a few are shown, and files such as .DS_Store matter least.
-    names.sort_by_key(|name| name.starts_with('.') || name.contains("/."));
-    Ok(Some(format!(
-        "Copied but not committed, because of your global gitignore: {}. `git status \
-         --ignored` lists them, and `git add --force` adds those that the project needs.",
-        first_few(&names)
-    )))
-}
-
 /// Returns sentences about what the copy in `dir` lacks.
 fn omissions(listing: ProjectListing, dir: &Path) -> io::Result<Vec<String>> {
     let export_root = dir.canonicalize()?;
@@ -129,7 +131,7 @@ fn omissions(listing: ProjectListing, dir: &Path) -> io::Result<Vec<String>> {
 
     let links = listing.attributes.links.into_keys().collect();
     let names_by_reason = [
-        ("Left out because of .gitignore", listing.ignored),
+        (super::LEFT_OUT, listing.ignored),
         ("Left out because of their size", listing.too_large),
         (
             "Left out as build output or data, unless .gitignore includes them with `!NAME`",

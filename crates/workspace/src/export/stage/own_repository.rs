@@ -19,7 +19,7 @@ pub(super) fn exists(project: Git<'_>, workspace: Git<'_>) -> anyhow::Result<boo
 }
 
 /// Copies the branches and tags, but no settings, hooks or stashes. Returns sentences about the
-/// result. The files of `current` are left for the caller to write.
+/// result. The files of `current` must be there already.
 pub(super) fn copy(
     listing: &ProjectListing,
     export: Git<'_>,
