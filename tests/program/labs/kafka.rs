@@ -152,6 +152,12 @@ fn untidy() {
     let request = [topics, &partitions, &replicas, &empty, &empty, &timeout_ms, &[0]].concat();
     assert_eq!(call(CREATE_TOPICS, 2, &request)[4 + topics.len()..][..2], NO_ERROR);
 
+    // This asks to reset the settings of broker 1, as a dry run.
+    const ALTER_CONFIGS: u8 = 33;
+    const CLUSTER_AUTHORIZATION_FAILED: [u8; 2] = [0, 31];
+    let request = b"\0\0\0\x01\x04\0\x011\0\0\0\0\x01";
+    assert_eq!(call(ALTER_CONFIGS, 0, request)[8..10], CLUSTER_AUTHORIZATION_FAILED);
+
     assert_eq!(super::answer(), 42);
 }
 "#;

@@ -1,6 +1,6 @@
 //! Prepares a broker for a test run.
 //!
-//! Kafka's own tools would start a JVM on every save, so this module sends the four requests that it
+//! Kafka's own tools would start a JVM on every save, so this module sends the few requests that it
 //! needs itself. Their formats are described at <https://kafka.apache.org/protocol>.
 
 use std::io::{self, Cursor, Read as _, Write as _};
@@ -37,6 +37,108 @@ const DELETE_TOPICS: Api = Api {
     key: 20,
     version: 1,
 };
+const SASL_HANDSHAKE: Api = Api {
+    key: 17,
+    version: 1,
+};
+const SASL_AUTHENTICATE: Api = Api {
+    key: 36,
+    version: 0,
+};
+const CREATE_ACLS: Api = Api {
+    key: 30,
+    version: 1,
+};
+
+/// The user that the node and backlings log in to the controller as.
+pub(super) const SUPERUSER: &str = "backlings";
+
+#[derive(Clone, Copy)]
+enum Resource {
+    Topic = 2,
+    Group = 3,
+    Cluster = 4,
+    TransactionalId = 5,
+}
+
+#[derive(Clone, Copy)]
+enum Operation {
+    All = 2,
+    Create = 5,
+    Describe = 8,
+    ClusterAction = 9,
+    DescribeConfigs = 10,
+    IdempotentWrite = 12,
+}
+
+/// What anyone may do. That excludes changing the ACLs or the broker's settings, which can open
+/// ports and name files to read and programs to run.
+const PERMISSIONS: [(Resource, Operation); 8] = [
+    (Resource::Cluster, Operation::Create),
+    (Resource::Cluster, Operation::Describe),
+    (Resource::Cluster, Operation::DescribeConfigs),
+    (Resource::Cluster, Operation::IdempotentWrite),
+    // The broker sends a transaction's markers to itself, through the clients' port.
+    (Resource::Cluster, Operation::ClusterAction),
+    (Resource::Topic, Operation::All),
+    (Resource::TransactionalId, Operation::All),
+    // This comes last, so that a broker whose groups work has applied the others too.
+    (Resource::Group, Operation::All),
+];
+
+/// Grants the [`PERMISSIONS`]. Until then, the broker rejects every client's requests.
+pub(super) fn authorize_clients(
+    controller_port: u16,
+    password: &str,
+    cancel: &Cancel,
+) -> Result<(), JudgeError> {
+    repeat_until_done("create Kafka's ACLs", cancel, || {
+        let controller = log_in(controller_port, password)?;
+        let mut response = send(&controller, &CREATE_ACLS, &acls()?)?;
+
+        let _throttle_time = response.int32()?;
+        let errors = response.array(|result| {
+            let error = result.int16()?;
+            let _message = result.string()?;
+            Ok(error)
+        })?;
+        Ok(errors.iter().all(|error| *error == NO_ERROR))
+    })
+}
+
+fn log_in(port: u16, password: &str) -> io::Result<TcpStream> {
+    let stream = connect(port)?;
+    send(&stream, &SASL_HANDSHAKE, &string("PLAIN")?)?;
+
+    let login = format!("\0{SUPERUSER}\0{password}");
+    let request = [&length(login.len())?, login.as_bytes()].concat();
+    if send(&stream, &SASL_AUTHENTICATE, &request)?.int16()? != NO_ERROR {
+        return Err(io::ErrorKind::PermissionDenied.into());
+    }
+    Ok(stream)
+}
+
+fn acls() -> io::Result<Vec<u8>> {
+    const LITERAL_PATTERN: u8 = 3;
+    const ALLOW: u8 = 3;
+
+    let mut bytes = length(PERMISSIONS.len())?.to_vec();
+    for (resource, operation) in PERMISSIONS {
+        let name = match resource {
+            Resource::Cluster => "kafka-cluster",
+            Resource::Topic | Resource::Group | Resource::TransactionalId => "*",
+        };
+        let any_host = "*";
+
+        bytes.push(resource as u8);
+        bytes.extend(string(name)?);
+        bytes.push(LITERAL_PATTERN);
+        bytes.extend(string("User:ANONYMOUS")?);
+        bytes.extend(string(any_host)?);
+        bytes.extend([operation as u8, ALLOW]);
+    }
+    Ok(bytes)
+}
 
 /// Waits until consumers can join groups. A broker only sets up its group coordinator when the
 /// first client asks for it, and that client would have to back off and retry.
@@ -128,6 +230,16 @@ fn skip_partition(partition: &mut Response) -> io::Result<()> {
 
 /// Sends one request on a new connection, and returns the body of the response.
 fn call(port: u16, api: &Api, body: &[u8]) -> io::Result<Response> {
+    send(&connect(port)?, api, body)
+}
+
+fn connect(port: u16) -> io::Result<TcpStream> {
+    let stream = TcpStream::connect_timeout(&(Ipv4Addr::LOCALHOST, port).into(), TIMEOUT)?;
+    stream.set_read_timeout(Some(TIMEOUT))?;
+    Ok(stream)
+}
+
+fn send(mut stream: &TcpStream, api: &Api, body: &[u8]) -> io::Result<Response> {
     const CORRELATION_ID: i32 = 0;
     const CLIENT_ID: &str = "backlings";
 
@@ -137,11 +249,7 @@ fn call(port: u16, api: &Api, body: &[u8]) -> io::Result<Response> {
     request.extend(CORRELATION_ID.to_be_bytes());
     request.extend(string(CLIENT_ID)?);
     request.extend(body);
-    let request_size = i32::try_from(request.len()).map_err(io::Error::other)?;
-
-    let mut stream = TcpStream::connect_timeout(&(Ipv4Addr::LOCALHOST, port).into(), TIMEOUT)?;
-    stream.set_read_timeout(Some(TIMEOUT))?;
-    stream.write_all(&[&request_size.to_be_bytes(), request.as_slice()].concat())?;
+    stream.write_all(&[&length(request.len())?, request.as_slice()].concat())?;
 
     let mut response_size = [0; 4];
     stream.read_exact(&mut response_size)?;
@@ -154,14 +262,19 @@ fn call(port: u16, api: &Api, body: &[u8]) -> io::Result<Response> {
     Ok(response)
 }
 
+/// Encodes the length of a request, an array or a byte sequence.
+fn length(length: usize) -> io::Result<[u8; 4]> {
+    let length = i32::try_from(length).map_err(io::Error::other)?;
+    Ok(length.to_be_bytes())
+}
+
 fn string(text: &str) -> io::Result<Vec<u8>> {
     let length = i16::try_from(text.len()).map_err(io::Error::other)?;
     Ok([&length.to_be_bytes(), text.as_bytes()].concat())
 }
 
 fn strings(items: &[String]) -> io::Result<Vec<u8>> {
-    let count = i32::try_from(items.len()).map_err(io::Error::other)?;
-    let mut bytes = count.to_be_bytes().to_vec();
+    let mut bytes = length(items.len())?.to_vec();
     for item in items {
         bytes.extend(string(item)?);
     }

@@ -12,8 +12,9 @@ pub(super) use java::find_java;
 use super::recipe::Recipe;
 use super::script::Script;
 use crate::EnvironmentError;
-use crate::external::free_ports;
 use crate::external::tool::{Program, Version};
+use crate::external::{free_ports, secret};
+use admin::SUPERUSER;
 
 /// Kafka's own scripts aren't used, because they enable JMX, which listens on every interface, and
 /// write logs into the installation.
@@ -55,6 +56,12 @@ node.id=1
 controller.listener.names=CONTROLLER
 log.dirs=data
 auto.create.topics.enable=false
+
+# Clients need no password, so they may only do what an ACL allows. The controller requires one.
+authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT
+listener.name.controller.sasl.enabled.mechanisms=PLAIN
+sasl.mechanism.controller.protocol=PLAIN
 
 # The internal topics default to three replicas and 50 partitions.
 offsets.topic.replication.factor=1
@@ -99,9 +106,14 @@ appender.console.layout.pattern=%level %message %throwable{short.message}%n
 pub(super) fn recipe(program: &Program) -> Result<Recipe, EnvironmentError> {
     let java = find_java(&program.path)?;
     let [port, controller_port] = free_ports()?;
+    let password = secret();
     let settings = format!(
         "listeners=PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller_port}\n\
-         controller.quorum.voters=1@127.0.0.1:{controller_port}{SETTINGS}"
+         controller.quorum.voters=1@127.0.0.1:{controller_port}\n\
+         super.users=User:{SUPERUSER}\n\
+         listener.name.controller.plain.sasl.jaas.config=\
+         org.apache.kafka.common.security.plain.PlainLoginModule required \
+         username=\"{SUPERUSER}\" password=\"{password}\" user_{SUPERUSER}=\"{password}\";{SETTINGS}"
     );
 
     let env = vec![
@@ -126,6 +138,7 @@ pub(super) fn recipe(program: &Program) -> Result<Recipe, EnvironmentError> {
         urls: vec![format!("kafka://127.0.0.1:{port}")],
         tools: Vec::new(),
         warm_up: Some(Box::new(move |_, cancel| {
+            admin::authorize_clients(controller_port, &password, cancel)?;
             admin::wait_for_coordinator(port, cancel)
         })),
         reset: Some(Box::new(move |_, cancel| {
