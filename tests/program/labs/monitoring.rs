@@ -91,6 +91,8 @@ fn deep_prometheus_lab_pages_the_terminal_and_reaches_nothing_else() {
         assert_has(&lab(query), "shop-1:8080");
     }
 
+    assert_has(&lab("curl -X POST prometheus:9090/-/quit"), "not enabled");
+
     assert_has(&lab("curl -X DELETE chaos/outages/errors"), "has ended");
     serve.wait_for_text("FIRING NoErrors");
     assert_has(&lab("curl -X PUT chaos/outages/errors"), "has started");

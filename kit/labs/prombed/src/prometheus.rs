@@ -48,14 +48,14 @@ impl Prometheus {
         rules: &RuleFile,
         speed: Speed,
     ) -> Self {
-        let flag = match speed {
-            Speed::Real => "--web.enable-lifecycle",
+        let flags: &[&str] = match speed {
+            Speed::Real => &[],
             // An alert is lost if it fires before Prometheus has discovered Alertmanager.
-            Speed::Fast => "--rules.alert.resend-delay=1s",
+            Speed::Fast => &["--rules.alert.resend-delay=1s"],
         };
         let copy = config.copy(network, speed);
         let files = [(rule_file::FILE, &*rules.copy(speed))];
-        let server = Server::start("Prometheus", &copy, &files, &[flag]);
+        let server = Server::start("Prometheus", &copy, &files, flags);
 
         for name in network::PROMETHEUS {
             network.add_server(name, server.address);

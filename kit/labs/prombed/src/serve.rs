@@ -114,10 +114,12 @@ fn reload(
     let rules = RuleFile::parse(&rules?)?.copy(Speed::Real);
     let routing = AlertmanagerConfig::parse(&routing?)?.copy(network, Speed::Real);
 
-    alertmanager.server.reload(&routing, &[])?;
-    prometheus
-        .server
-        .reload(&config, &[(rule_file::FILE, &rules)])
+    alertmanager.server.replace(&routing, &[]);
+    alertmanager.server.reload_over_http()?;
+
+    let files = [(rule_file::FILE, &*rules)];
+    prometheus.server.replace(&config, &files);
+    prometheus.server.reload_with_signal()
 }
 
 /// Prints a server's warnings and errors as they appear.

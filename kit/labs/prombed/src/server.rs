@@ -56,19 +56,42 @@ impl Server {
         }
     }
 
-    /// Replaces the configuration and `files`. An error has the server's reason for rejecting them.
-    pub(crate) fn reload(&self, config: &Value, files: &[(&str, &str)]) -> Result<(), String> {
+    /// Replaces the configuration and `files`, for the next reload.
+    pub(crate) fn replace(&self, config: &Value, files: &[(&str, &str)]) {
         tools::write(self.process.tool(), "config.json", &config.to_string());
         for (file, text) in files {
             tools::write(self.process.tool(), file, text);
         }
+    }
 
+    /// Reloads Alertmanager. An error has its reason for rejecting the configuration.
+    pub(crate) fn reload_over_http(&self) -> Result<(), String> {
         let response = self.send("POST", "/-/reload", "");
         if response.is_ok() {
             Ok(())
         } else {
             Err(format!("{}: {}", self.name, response.body.trim()))
         }
+    }
+
+    /// Reloads Prometheus, whose `/-/reload` is off, because the same flag would let any user of the
+    /// machine stop it with `/-/quit`.
+    pub(crate) fn reload_with_signal(&self) -> Result<(), String> {
+        let earlier_lines = self.log_lines().len();
+        self.process.hang_up();
+
+        self.wait_for("reload its configuration", || {
+            for line in self.log_lines().iter().skip(earlier_lines) {
+                if line.contains("Completed loading of configuration file") {
+                    return Some(Ok(()));
+                }
+                if let Some((_, error)) = line.split_once(r#""Error reloading config" err="#) {
+                    let error = serde_json::from_str(error).unwrap_or_else(|_| error.to_string());
+                    return Some(Err(format!("{}: {error}", self.name)));
+                }
+            }
+            None
+        })
     }
 
     pub(crate) fn send(&self, method: &str, path: &str, body: &str) -> Response {
@@ -102,9 +125,7 @@ impl Server {
 
     /// Returns the warnings and errors in the log, from the message on.
     pub(crate) fn problems(&self) -> Vec<String> {
-        let log = self.process.log();
-        let complete_lines = log.split_inclusive('\n').filter(|it| it.ends_with('\n'));
-        let problems = complete_lines.filter_map(|line| {
+        let problems = self.log_lines().into_iter().filter_map(|line| {
             // Prometheus 3 and Alertmanager 0.28 changed the level to upper case.
             let lower_case = line.to_lowercase();
             if !lower_case.contains("level=warn") && !lower_case.contains("level=error") {
@@ -113,6 +134,13 @@ impl Server {
             Some(line.split_once(" msg=")?.1.trim_end().to_string())
         });
         problems.collect()
+    }
+
+    /// Returns the lines that the server has finished writing.
+    fn log_lines(&self) -> Vec<String> {
+        let log = self.process.log();
+        let complete_lines = log.split_inclusive('\n').filter(|it| it.ends_with('\n'));
+        complete_lines.map(String::from).collect()
     }
 
     fn fail(&self, message: &str) -> ! {

@@ -1,7 +1,7 @@
 //! A tool that keeps running in the background, such as a server.
 
 use std::fs::{self, File};
-use std::process::Child;
+use std::process::{Child, Command};
 use std::sync::Mutex;
 use std::time::Duration;
 
@@ -71,6 +71,19 @@ impl Process {
     /// Returns everything that the process has printed.
     pub fn log(&self) -> String {
         log_of(&self.tool)
+    }
+
+    /// Sends SIGHUP, which asks a server to reload its configuration.
+    pub fn hang_up(&self) {
+        // The lock keeps other threads from reaping the process, which would free its ID for reuse.
+        let mut running = lock(&RUNNING);
+        for process in running.iter_mut() {
+            if process.tool.home() == self.tool.home() && process.outage().is_none() {
+                let kill = format!("kill -HUP {}", process.child.id());
+                let status = Command::new("/bin/sh").args(["-c", &kill]).status();
+                status.expect("the tests can run sh");
+            }
+        }
     }
 
     /// Calls `check` until it returns a value, which shows that the process has started.
