@@ -42,12 +42,14 @@ impl Shell {
         let settings = Vec::from_iter(settings).join(" ");
         // With the script's PATH, a shim that falls back to the next program would find the wrapper.
         let path = quote(&env::var("PATH").ok()?);
-        let at_home = format!(r#"env {settings} PATH="$SHELLBED_ROOT/guards":{path} {shim}"#);
+        // A setting can be a token, so it goes in a file and never in a command's arguments.
+        let at_home = format!(r#"export {settings} PATH="$SHELLBED_ROOT/guards":{path}"#);
+        let wrapper = format!("{at_home}\nexec {shim} \"$@\"");
+        self.program("shim-at-home", &wrapper);
         let status = |command: &str| self.eval(&format!("{command} --version")).status;
         // Some programs have no such option, but then they fail the same way both times.
         let without_home = status(&shim);
-        (without_home != 0 && without_home != status(&at_home))
-            .then(|| format!("exec {at_home} \"$@\""))
+        (without_home != 0 && without_home != status("shim-at-home")).then_some(wrapper)
     }
 }
 
