@@ -1,11 +1,13 @@
 //! Checks that a Terraform lab can't be pointed at another server by accident.
 
 use std::fs;
+use std::process::Command;
 
-use super::fixture::result;
+use super::fixture::{lab, result};
 use crate::support::decoy::Decoy;
 use crate::support::installers::with_servers;
-use crate::support::{TestProject, write};
+use crate::support::pty::Terminal;
+use crate::support::{TestProject, assert_has, stdout, write};
 
 const LAB: &str = "tf_remote_state";
 
@@ -80,5 +82,46 @@ fn deep_terraform_labs_never_contact_another_server() {
     decoy.configure(&mut command, &project.path().join("decoy"));
     let (code, text) = result(&command.output().unwrap());
     assert_eq!(code, 0, "{text}");
+    decoy.assert_untouched();
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_terraform_labs_get_a_moto_that_only_stores_data() {
+    let project = TestProject::new(&[lab("cloud", "terraform", "")]);
+    let serve = with_servers(&project, &["serve", "cloud"]);
+    let serve = Terminal::run(&project.workspace(), serve);
+    let screen = serve.wait_for_text("cargo test");
+    let (_, rest) = screen.split_once("BACKLINGS_AWS_URL=").unwrap();
+    let url = rest.split_whitespace().next().unwrap();
+
+    let post = |service: &str, path: &str, form: &str| {
+        let scope = format!("test/20260101/us-east-1/{service}/aws4_request");
+        let authorization = format!("Authorization: AWS4-HMAC-SHA256 Credential={scope}");
+        let mut curl = Command::new("curl");
+        curl.args(["-q", "--silent", "--include", "--noproxy", "*"]);
+        curl.args(["--header", &authorization, "--data", form]);
+        stdout(&curl.arg(format!("{url}{path}")).output().unwrap())
+    };
+
+    assert_has(&post("moto", "/moto-api/reset", ""), "200 OK");
+    for (service, path) in [
+        ("cloudformation", "/"),
+        ("lambda", "/2015-03-31/functions"),
+        ("moto", "/moto-api/recorder/start-recording"),
+    ] {
+        assert_has(&post(service, path, ""), "403 FORBIDDEN");
+    }
+
+    let decoy = Decoy::new();
+    let sns = |form: &str| post("sns", "/", form);
+    let topic = "TopicArn=arn:aws:sns:us-east-1:123456789012:news";
+    let endpoint = format!("Protocol=http&Endpoint={}", decoy.url());
+    assert_has(&sns("Action=CreateTopic&Name=news"), "200 OK");
+    assert_has(
+        &sns(&format!("Action=Subscribe&{topic}&{endpoint}")),
+        "200 OK",
+    );
+    sns(&format!("Action=Publish&{topic}&Message=hello"));
     decoy.assert_untouched();
 }

@@ -12,12 +12,16 @@ use super::tool::{self, Program};
 pub(super) fn check(session: &mut Session<'_>, request: &Request<'_>) -> Result<(), Stop> {
     let program = find(session)?;
     session.report().tools.push(program.clone());
+    let python = Program {
+        path: moto::python(&program.path)?,
+        ..program
+    };
     let tests = RustTests::compile(session, request)?;
 
     let [port] = free_ports()?;
     let arguments = moto::arguments(port);
     let server = Server {
-        command: Command::new(&program, &arguments.each_ref().map(String::as_str)),
+        command: Command::new(&python, &arguments.each_ref().map(String::as_str)),
         ready: moto::READY,
     };
     let url = moto::url(port);

@@ -72,11 +72,11 @@ pub(super) fn recipe() -> Result<Recipe, EnvironmentError> {
 
     let moto = Script {
         name: "Moto",
-        // Loading a thousand machine images would delay every run's first request to EC2.
-        text: r#"MOTO_EC2_LOAD_DEFAULT_AMIS=false exec "$SERVER" $ARGUMENTS"#,
+        text: r#"exec "$PYTHON" -c "$LAUNCHER" "$PORT""#,
         env: vec![
-            ("SERVER", installation.moto.path.into()),
-            ("ARGUMENTS", moto::arguments(port).join(" ").into()),
+            ("PYTHON", moto::python(&installation.moto.path)?.into()),
+            ("LAUNCHER", moto::LAUNCHER.into()),
+            ("PORT", port.to_string().into()),
         ],
         ready: moto::READY,
         launch: Launch::default(),

@@ -26,31 +26,43 @@ const MOTO_FOR_LABS: Tool = Tool {
 const PRINT_VERSION: &str =
     "from importlib.metadata import version; version('flask_cors'); print(version('moto'))";
 
+/// The Python program that takes the place of `moto_server`.
+pub(super) const LAUNCHER: &str = include_str!("moto_launcher.py");
+
 /// The text that Moto logs once it is listening.
 pub const READY: &str = "Running on http://127.0.0.1";
 
-/// Returns the arguments that make Moto listen at [`url`].
-pub fn arguments(port: u16) -> [String; 2] {
-    ["--host=127.0.0.1".into(), format!("--port={port}")]
+/// Returns the arguments that make [`python`] serve Moto at [`url`].
+pub fn arguments(port: u16) -> [String; 3] {
+    ["-c".into(), LAUNCHER.into(), port.to_string()]
 }
 
 pub fn url(port: u16) -> String {
     format!("http://127.0.0.1:{port}")
 }
 
+/// Returns the Python that runs the script `moto_server`.
+pub fn python(script: &Path) -> Result<PathBuf, EnvironmentError> {
+    let python = named_python(script).or_else(|| neighboring_python(script));
+    python.ok_or_else(|| {
+        let script = script.display();
+        MOTO.problem(format!("cannot find the Python that runs {script}"))
+    })
+}
+
 /// Asks the Python of `moto_server` for Moto's version, because the script can't print it.
 pub fn installed_version(script: &Path) -> Option<Version> {
-    let python = named_python(script).or_else(|| neighboring_python(script))?;
-    let output = probe::run(&python, &["-c", PRINT_VERSION], &[], None).ok()?;
+    let output = probe::run(&python(script).ok()?, &["-c", PRINT_VERSION], &[], None).ok()?;
     Version::find(&String::from_utf8_lossy(&output.stdout))
 }
 
 pub(super) fn find_for_labs() -> Result<Program, EnvironmentError> {
     let probe = |program: &Program| {
+        python(&program.path).map_err(|error| error.what)?;
         known_versions::of(&program.path, || {
             let version = installed_version(&program.path);
             if version.is_none() {
-                // Either the script wraps a working Moto, or this shows what is wrong.
+                // This shows what is wrong.
                 probe::run(&program.path, MOTO.version_args, &[], None)?;
             }
             Ok(version)
