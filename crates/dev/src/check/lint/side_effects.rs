@@ -3,10 +3,10 @@
 
 const CLUSTER: &str = "this changes whichever cluster is current: put `lab` in front, or add \
     `--kubeconfig ~/.kube/course`";
-const REDIS: &str = "this may reach the learner's own Redis: use a socket, `$BACKLINGS_REDIS_URL`, \
-    or a port from 8080 to 8089 for a server that they wrote";
-const POSTGRES: &str = "without a URL, psql connects to the learner's own database: use \
-    `\"${BACKLINGS_POSTGRES_URL:?}\"`";
+const REDIS: &str = "this may reach the learner's own Redis: use a socket, the lab's URL, as in \
+    `redis://${lab_server:?}`, or a port from 8080 to 8089 for a server that they wrote";
+const POSTGRES: &str = "without a URL, psql connects to the learner's own database: use the lab's, \
+    as in `postgres://postgres@${lab_server:?}`";
 const CLOUD: &str = "this uses the learner's cloud account: add the emulator's `--endpoint-url`";
 const SYSTEM: &str = "this changes the system's services";
 const DIRECTORY: &str = "this also runs if the `cd` before it fails: chain them with `&&`";
@@ -75,9 +75,7 @@ impl SideEffects {
             "kubectl" if changes_current_cluster(arguments) => Some(CLUSTER),
             "kind" if has("create delete") && !has("--kubeconfig") => Some(CLUSTER),
             "redis-cli" | "redis-benchmark" if may_be_own_redis(arguments, line) => Some(REDIS),
-            "psql" if has("-c -f") && !line.contains("${BACKLINGS_POSTGRES_URL:?}") => {
-                Some(POSTGRES)
-            }
+            "psql" if has("-c -f") && !names_lab_server(line) => Some(POSTGRES),
             "aws" if !has("--endpoint-url") => Some(CLOUD),
             "systemctl" if !has("status") => Some(SYSTEM),
             "brew" if has("services") => Some(SYSTEM),
@@ -105,12 +103,22 @@ fn changes_current_cluster(arguments: &[&str]) -> bool {
     operands.any(|word| *word != "image" && word.contains(char::is_lowercase))
 }
 
+/// A chapter sets `lab_server` to the part of a lab's URL that follows the password.
+fn names_lab_server(line: &str) -> bool {
+    let variables = [
+        "${lab_server:?}",
+        "${BACKLINGS_POSTGRES_URL:?}",
+        "$BACKLINGS_REDIS_URL",
+    ];
+    variables.iter().any(|variable| line.contains(variable))
+}
+
 fn may_be_own_redis(arguments: &[&str], line: &str) -> bool {
     for pair in arguments.windows(2) {
         match *pair {
             ["-s", _] => return false,
             ["-p", port] => return !port.starts_with("808"),
-            ["-u", _] => return line.contains('$') && !line.contains("$BACKLINGS_REDIS_URL"),
+            ["-u", _] => return line.contains('$') && !names_lab_server(line),
             _ => {}
         }
     }
@@ -160,6 +168,7 @@ mod tests {
             "redis-cli -s r.sock set a 1; redis-cli -p 8080 set a 1",
             "redis-cli -u \"$BACKLINGS_REDIS_URL\" flushdb",
             "psql \"${BACKLINGS_POSTGRES_URL:?}\" -c 'DROP TABLE t'",
+            "PGPASSWORD=$p psql \"postgres://postgres@${lab_server:?}\" -c 'DROP TABLE t'",
             "apt install jq",
             "cd a && git init &&\n  touch b\nls",
             "cd a && (\n  git init\n  touch b; rm b\n)",
