@@ -35,6 +35,7 @@ mod respd;
 #[cfg(unix)]
 mod samples;
 mod shown_commands;
+mod shown_passwords;
 mod skills;
 #[cfg(unix)]
 #[path = "../support/skip.rs"]

@@ -19,8 +19,8 @@ fn deep_sql_matches_postgres() {
     let variables = lease.ready(&Cancel::new(), &mut |_| {}).unwrap();
     let mut cargo = kit::cargo_test(&Toolchain::find(root()).unwrap());
     cargo.args(["--package=sqlcheck", "--lib", "--", "--ignored"]);
-    cargo.env("PSQL", client_command(LabServer::Postgres).unwrap());
-    cargo.envs(variables.iter().map(|it| (it.name, &it.value)));
+    let psql = client_command(LabServer::Postgres, &variables[0].value);
+    cargo.env("PSQL", psql.unwrap());
     let stdout = String::from_utf8(succeed(&mut cargo).stdout).unwrap();
     assert!(
         stdout.contains("references_match_postgres ... ok"),

@@ -60,11 +60,13 @@ fn instructions(lab: &Exercise, server: LabServer, variables: &[LabVariable]) ->
         text += &format!("  cargo test --test {}\n", lab.name);
     }
 
-    if let Some(client) = client_command(server) {
+    let urls = variables.iter().map(|variable| &variable.value);
+    let commands = Vec::from_iter(urls.filter_map(|url| client_command(server, url)));
+    if !commands.is_empty() {
         text += "\nTo connect with a client:\n\n";
-        for LabVariable { name, .. } in variables {
-            text += &format!("  {client} \"${name}\"\n");
-        }
+    }
+    for command in commands {
+        text += &format!("  {command}\n");
     }
     text
 }

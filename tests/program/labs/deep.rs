@@ -13,17 +13,27 @@ use crate::support::{TestProject, stderr, stdout};
 /// Each run checks that the server is clean, and then leaves paused replay, a schema, a database,
 /// a setting and a key behind.
 const UNTIDY_TESTS: &str = r#"
-fn client(program: &str, args: &[&str]) -> String {
-    let output = std::process::Command::new(program).args(args).output().unwrap();
+fn client(program: &str, password: (&str, &str), args: &[&str]) -> String {
+    let mut command = std::process::Command::new(program);
+    let output = command.envs([password]).args(args).output().unwrap();
     assert!(output.status.success(), "{output:?}");
     String::from_utf8(output.stdout).unwrap().trim().into()
+}
+
+fn password_and_server(url: &str) -> (&str, &str) {
+    let (login, server) = url.split_once('@').unwrap();
+    (login.rsplit(':').next().unwrap(), server)
 }
 
 #[test]
 fn untidy() {
     if let Ok(primary) = std::env::var("BACKLINGS_POSTGRES_URL") {
         let replica = std::env::var("BACKLINGS_POSTGRES_REPLICA_URL").unwrap();
-        let sql = |url: &str, sql: &str| client("psql", &["-XAtc", sql, url]);
+        let sql = |url: &str, sql: &str| {
+            let (password, server) = password_and_server(url);
+            let url = format!("postgres://postgres@{server}");
+            client("psql", ("PGPASSWORD", password), &["-XAtc", sql, &url])
+        };
         assert_eq!(sql(&replica, "SELECT pg_is_wal_replay_paused()"), "f");
         sql(&primary, "CREATE SCHEMA leftover");
         sql(&primary, "CREATE DATABASE leftover");
@@ -33,7 +43,9 @@ fn untidy() {
         sql(&replica, "SELECT pg_wal_replay_pause()");
     } else {
         let url = std::env::var("BACKLINGS_REDIS_URL").unwrap();
-        assert_eq!(client("redis-cli", &["-u", &url, "INCR", "runs"]), "1");
+        let (password, server) = password_and_server(&url);
+        let args = ["-u", &format!("redis://{server}"), "INCR", "runs"];
+        assert_eq!(client("redis-cli", ("REDISCLI_AUTH", password), &args), "1");
     }
     assert_eq!(super::answer(), 42);
 }
@@ -49,12 +61,12 @@ fn deep_labs_start_every_run_with_a_clean_server() {
         let url = |screen: String| {
             let mut words = screen.split_whitespace();
             words
-                .find(|word| word.contains("@127.0.0.1:"))
+                .find(|word| word.contains("127.0.0.1:"))
                 .unwrap()
                 .to_string()
         };
         let finished = |answer: &str| {
-            url(watch.wait_for(answer, |it| it.contains(answer) && it.contains("Server: ")))
+            url(watch.wait_for(answer, |it| it.contains(answer) && it.contains("Server:")))
         };
         let first = finished("left: 1");
         save_answer(&project, "untidy", 2);
@@ -122,16 +134,12 @@ fn deep_labs_without_rust_pass_and_serve_their_data() {
     let serve = Terminal::run(&project.workspace(), serve);
     assert!(!serve.wait_for_text("Start with").contains("cargo"));
     let output = serve.raw();
-    let url = output
-        .split_once("_URL=")
-        .unwrap()
-        .1
-        .lines()
-        .next()
-        .unwrap();
+    let command = output.lines().find(|line| line.contains(" psql "));
     let sql = "SELECT (SELECT calls FROM pg_stat_statements WHERE query LIKE '%JOIN order_items%'),
                (SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock')";
-    let mut psql = Command::new(SERVERS.join("psql"));
-    let found = psql.env_clear().args(["-XAtc", sql, url]).output().unwrap();
+    let script = format!(r#"{} -XAtc "$1""#, command.unwrap().trim());
+    let mut shell = Command::new("/bin/sh");
+    shell.env_clear().env("PATH", &*SERVERS);
+    let found = shell.args(["-c", &script, "sh", sql]).output().unwrap();
     assert_eq!(stdout(&found).trim(), "200|2", "{}", stderr(&found));
 }

@@ -174,6 +174,7 @@ fn etcd_gets_the_variable_that_it_needs_on_arm() {
         account.install(&format!("kube-{name}"), "echo v1.34.3");
     }
     account.install("kubectl", "echo v1.34.3");
+    account.install("openssl", "echo OpenSSL 3.0.0");
     account.install("etcd", r#"[ "$ETCD_UNSUPPORTED_ARCH" ] && echo 3.4.16"#);
     account.assert_finding("Kubernetes", "good", "1.34.3");
 }

@@ -51,6 +51,10 @@ fn deep_labs_are_private_and_end_when_backlings_is_killed() {
         let address = url_parts.find(|it| it.starts_with("127.0.0.1:")).unwrap();
         assert!(TcpStream::connect(address).is_ok());
         assert_needs_password(server, address);
+        assert_password_is_in_no_arguments(url.unwrap().1, &processes);
+        if server == "kubernetes" {
+            assert_no_port_serves_strangers(&addresses);
+        }
         let dirs = processes
             .iter()
             .filter_map(|it| fs::read_link(it.join("cwd")).ok());
@@ -120,6 +124,34 @@ fn assert_needs_password(server: &str, address: &str) {
         .output();
     let (_, text) = result(&output.unwrap());
     assert!(text.contains(expected), "{text}");
+}
+
+fn assert_password_is_in_no_arguments(url: &str, processes: &[PathBuf]) {
+    let Some((login, _)) = url.split_once('@') else {
+        return;
+    };
+    let password = login.rsplit([':', '/']).next().unwrap();
+
+    for process in processes {
+        let arguments = fs::read_to_string(process.join("cmdline")).unwrap_or_default();
+        assert!(!arguments.contains(password), "{arguments}");
+    }
+}
+
+/// etcd's two ports and the API server all have `/version`.
+fn assert_no_port_serves_strangers(addresses: &[String]) {
+    for address in addresses {
+        let (_, port) = address.split_once(':').unwrap();
+        let port = u16::from_str_radix(port, 16).unwrap();
+
+        for scheme in ["http", "https"] {
+            let mut curl = Command::new("curl");
+            curl.args(["-q", "--silent", "--fail", "--insecure", "--noproxy", "*"]);
+            curl.arg(format!("{scheme}://127.0.0.1:{port}/version"));
+            let (code, text) = result(&curl.output().unwrap());
+            assert_ne!(code, 0, "{text}");
+        }
+    }
 }
 
 /// Returns the `/proc` directories of a process's descendants.

@@ -2,6 +2,8 @@
 
 use std::process::Command;
 
+use backlings_judge::labs::kubernetes::components::kubeconfig;
+
 use super::fixture::result;
 use super::lab;
 use crate::support::decoy::Decoy;
@@ -115,13 +117,15 @@ fn deep_kubernetes_calls_no_webhook() {
     serve.wait_for_text("cargo test");
 
     let url = printed_after(&serve, "KUBERNETES_URL=https://");
-    let (token, address) = url.split_once('@').unwrap();
+    let (token, port) = url.split_once("@127.0.0.1:").unwrap();
     let kubectl = |token: &str, args: &[&str]| {
+        let kubeconfig = kubeconfig(port.parse().unwrap(), token, None);
+        write(&project.path().join("kubeconfig"), &kubeconfig);
+
         let mut command = Command::new(SERVERS.join("kubectl"));
         command.current_dir(project.path()).env_clear();
         command.env("HOME", project.path());
-        command.arg(format!("--server=https://{address}"));
-        command.args(["--insecure-skip-tls-verify", "--token", token]);
+        command.env("KUBECONFIG", "kubeconfig");
         result(&command.args(args).output().unwrap())
     };
 

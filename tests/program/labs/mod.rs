@@ -146,7 +146,7 @@ fn watch_mode_keeps_a_server_only_while_it_is_needed() {
     install_fake_redis(&project);
     save_answer(&project, "cache", 1);
     let watch = Terminal::run(&project.workspace(), command(&project, &["watch", "cache"]));
-    watch.wait_for_text("redis-cli -u redis://");
+    watch.wait_for_text("REDISCLI_AUTH=");
     save_answer(&project, "cache", 2);
     watch.wait_for_text("left: 2");
     assert_eq!(starts(&project).len(), 1);

@@ -216,12 +216,16 @@ fn servers_listen_on_loopback_and_end_with_the_check() {
     let apiserver = server("Serving securely on");
     install(&project, "kube-apiserver", "v1.34.0", &apiserver);
     install(&project, "kubectl", "v1.34.0", "cat ~/arguments");
+    let certificate = "echo -----BEGIN CERTIFICATE-----";
+    install(&project, "openssl", "3.0.0", certificate);
     let report = real(&mut only_scripts(&project));
     assert_eq!(report["verdict"], "passed", "{report}");
     let arguments = report["steps"][0]["output"].as_str().unwrap();
     for flag in [
-        "--listen-client-urls=http://127.0.0.1:",
-        "--listen-peer-urls=http://127.0.0.1:",
+        "--listen-client-urls=https://127.0.0.1:",
+        "--listen-peer-urls=https://127.0.0.1:",
+        "--client-cert-auth",
+        "--peer-client-cert-auth",
         "--bind-address=127.0.0.1",
     ] {
         assert!(arguments.contains(flag), "{arguments}");
@@ -269,9 +273,10 @@ fn rust_project(check: &str) -> TestProject {
 }
 
 fn install_moto(project: &TestProject) {
-    let script = "[ $1 = --help ] && exit\n\
-                  echo \"$@\" > ~/arguments; echo Running on http://127.0.0.1; exec tail -f /dev/null";
-    install(project, "moto_server", "", script);
+    let python = "case $2 in *importlib.metadata*) echo 5.2.7; exit;; esac\n\
+                  echo port=$3 > ~/arguments; echo Running on http://127.0.0.1; exec tail -f /dev/null";
+    install(project, "python", "", python);
+    install(project, "moto_server", "", "");
 }
 
 #[test]
@@ -289,7 +294,7 @@ fn rust_code_is_tested_against_a_private_server() {
 
     let (code, text) = run("fn answer() -> u32 { 42 }");
     assert!(code == 0 && text.contains("Accepted by moto"), "{text}");
-    let (_, rest) = text.split_once("--host=127.0.0.1 --port=").unwrap();
+    let (_, rest) = text.split_once("port=").unwrap();
     let port = rest.lines().next().unwrap();
     let variable = format!(r#"("BACKLINGS_AWS_URL", "http://127.0.0.1:{port}")"#);
     assert!(text.contains(&variable), "{text}");

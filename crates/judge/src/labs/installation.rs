@@ -77,7 +77,7 @@ pub fn find_server(server: LabServer) -> Result<Program, EnvironmentError> {
             kafka::find_java(&program.path)?;
             Ok(program)
         }),
-        LabServer::Kubernetes => kubernetes::TOOLSET.find(),
+        LabServer::Kubernetes => kubernetes::find(),
         LabServer::Prometheus => prometheus::TOOLSET.find(),
         LabServer::Terraform => terraform::find(),
     }
@@ -136,29 +136,6 @@ pub(super) fn search(
     };
 
     tool.first_usable(product, candidates, probe)
-}
-
-/// Returns the command that opens an interactive session when it is followed by a URL. It names the
-/// client that came with the server, by its full path if it isn't on the `PATH`.
-pub fn client_command(server: LabServer) -> Option<String> {
-    let usual = server.client()?;
-    let Ok(program) = find_server(server) else {
-        return Some(usual.into());
-    };
-    let command = if program.name == "valkey-server" {
-        "valkey-cli -u"
-    } else {
-        usual
-    };
-
-    let name = command.split(' ').next()?;
-    let dir = program.path.parent()?;
-    let is_hidden = which::which(name).is_err() && dir.join(name).exists();
-    Some(if is_hidden {
-        format!("{}/{command}", dir.display())
-    } else {
-        command.into()
-    })
 }
 
 fn probe_postgres(program: &Program) -> Result<Option<Version>, String> {

@@ -4,6 +4,7 @@
 //! server is used again, whatever the previous run left behind is removed. Until then, the learner
 //! can inspect it.
 
+mod client;
 mod installation;
 mod instance;
 mod kafka;
@@ -24,7 +25,8 @@ use std::ffi::OsString;
 use std::sync::{Mutex, MutexGuard};
 
 pub use crate::verdict::LabVariable;
-pub use installation::{client_command, find_program, find_server, try_server};
+pub use client::client_command;
+pub use installation::{find_program, find_server, try_server};
 pub use outage_reports::OutageReports;
 pub use script::Script;
 

@@ -6,7 +6,10 @@ use std::time::{Duration, Instant};
 use backlings_course::File;
 use backlings_judge::EnvironmentError;
 use backlings_judge::external::secret;
-use backlings_judge::labs::kubernetes::components::{self, CERTIFICATE, Component, TOKEN_FILE};
+use backlings_judge::labs::kubernetes::EtcdCertificate;
+use backlings_judge::labs::kubernetes::components::{
+    self, CERTIFICATE, Component, ETCD_CERTIFICATE, ETCD_KEY, TOKEN_FILE,
+};
 
 use super::server::{Server, free_ports};
 use super::session::{Command, Session};
@@ -15,13 +18,18 @@ use super::tool::{self, Program};
 
 /// Like [`check`], but only adds a note if a tool is missing.
 pub(super) fn check_if_installed(session: &mut Session<'_>, file: &File) -> Result<(), Stop> {
-    let tools = [&tool::KUBE_APISERVER, &tool::ETCD, &tool::KUBECTL];
+    let tools = [
+        &tool::KUBE_APISERVER,
+        &tool::ETCD,
+        &tool::KUBECTL,
+        &tool::OPENSSL,
+    ];
     if tools.iter().all(|tool| !tool.candidates().is_empty()) {
         return check(session, file);
     }
     session.report().notes.push(format!(
-        "{} wasn't validated, because that needs kube-apiserver, etcd and kubectl. `backlings \
-         doctor` shows how to install them.",
+        "{} wasn't validated, because that needs kube-apiserver, etcd, kubectl and openssl. \
+         `backlings doctor` shows how to install them.",
         file.name
     ));
     Ok(())
@@ -40,7 +48,12 @@ pub(super) fn check(session: &mut Session<'_>, file: &File) -> Result<(), Stop> 
     let kubeconfig = components::kubeconfig(api_port, &token, Some(CERTIFICATE));
     let kubeconfig = session.configure("kubeconfig", &kubeconfig)?;
 
-    let etcd = server(&etcd_program, components::etcd(client_port, peer_port));
+    let EtcdCertificate { certificate, key } = EtcdCertificate::generate()?;
+    session.configure(ETCD_CERTIFICATE, &certificate)?;
+    session.configure(ETCD_KEY, &key)?;
+
+    let etcd = components::etcd(client_port, peer_port, &session.home());
+    let etcd = server(&etcd_program, etcd);
     let apiserver = components::api_server(api_port, client_port, &session.home())
         // These plugins look up namespaces and service accounts, which a dry run doesn't create.
         .with(&["--disable-admission-plugins=NamespaceLifecycle,ServiceAccount"]);

@@ -1,7 +1,7 @@
 //! The real tools: where to find them, which versions work and how to install them.
 
 pub(super) use backlings_judge::external::tool::{Program, Tool, Version};
-pub(super) use backlings_judge::labs::kubernetes::{ETCD, KUBE_APISERVER, KUBECTL};
+pub(super) use backlings_judge::labs::kubernetes::{ETCD, KUBE_APISERVER, KUBECTL, OPENSSL};
 pub(super) use backlings_judge::labs::prometheus::PROMTOOL;
 pub(super) use backlings_judge::labs::terraform::TERRAFORM;
 pub(super) use backlings_judge::labs::terraform::moto::MOTO;

@@ -72,11 +72,8 @@ fn connection_notes(exercise: &Exercise, verdict: &Verdict) -> Vec<Note> {
         return Vec::new();
     }
 
-    let client = client_command(server);
-    let commands = verdict.lab_variables.iter().map(|url| match &client {
-        Some(client) => format!("{client} {}", url.value),
-        None => url.value.clone(),
-    });
+    let urls = verdict.lab_variables.iter().map(|variable| &variable.value);
+    let commands = urls.map(|url| client_command(server, url).unwrap_or_else(|| url.clone()));
     let roles = [Note::Server, Note::Replica];
     commands
         .zip(roles)

@@ -61,7 +61,7 @@ impl Database {
 
     /// Prints the psql command and `advice`, for `serve_until_stopped`.
     pub fn serve(&self, advice: &str) -> ! {
-        crate::serve(URL_VARIABLE, "psql", advice)
+        crate::serve(URL_VARIABLE, advice)
     }
 
     /// Runs the test's own statements.

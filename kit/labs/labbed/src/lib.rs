@@ -30,6 +30,8 @@ use std::fmt::Display;
 use std::time::Duration;
 use std::{env, thread};
 
+use blackbox::ServerUrl;
+
 pub use connection::{Connection, Outcome, SqlError};
 pub use database::{Call, Database};
 pub use plan::{Budget, Plan};
@@ -57,10 +59,11 @@ fn url(variable: &str) -> String {
 }
 
 /// Says how to connect, and keeps the caller's sessions open until `backlings serve` ends.
-fn serve(variable: &str, client: &str, advice: &str) -> ! {
+fn serve(variable: &str, advice: &str) -> ! {
+    let url = url(variable);
     println!("\nIn another terminal, run:\n");
-    println!("  export {variable}={}", url(variable));
-    println!("  {client} \"${variable}\"\n\n{advice}");
+    println!("  export {variable}={url}");
+    println!("  {}\n\n{advice}", ServerUrl::client_command(&url));
     loop {
         thread::park();
     }

@@ -96,7 +96,7 @@ impl Redis {
 
     /// Prints the redis-cli command and `advice`, for `serve_until_stopped`.
     pub fn serve(advice: &str) -> ! {
-        crate::serve(URL_VARIABLE, "redis-cli -u", advice)
+        crate::serve(URL_VARIABLE, advice)
     }
 
     /// Adds the test's prefix to `name`.

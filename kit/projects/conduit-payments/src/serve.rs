@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use std::{env, thread};
 
 use amqpbed::{Broker, Event, Step};
-use blackbox::{Database, Launch};
+use blackbox::{Database, Launch, ServerUrl};
 use conduit_system::{
     Controls, Supervised, Traffic, main_port, nearby_port, open_main_port, print_as, print_log,
 };
@@ -80,13 +80,16 @@ pub fn serve(layout: Layout, variables: &[(&str, String)]) {
     for (variable, value) in variables {
         println!("{variable:14} {value}");
     }
-    println!("{:14} psql {}", "Conduit's data", database.url());
+    let print_client = |label: &str, url: &str| {
+        println!("{label:14} {}", ServerUrl::client_command(url));
+    };
+    print_client("Conduit's data", &database.url());
     if let Some(url) = &standby_url {
-        println!("{:14} psql {url}", "its standby");
+        print_client("its standby", url);
     }
-    println!("{:14} psql {}", "payments' data", payments_database.url());
+    print_client("payments' data", &payments_database.url());
     if let Some(url) = database.redis_url() {
-        println!("{:14} redis-cli -u {url}", "cache");
+        print_client("cache", &url);
     }
     println!("The databases start empty, also after a save.");
     println!("A process that exits is restarted. Its URL stays the same.");

@@ -3,7 +3,7 @@
 use std::time::Duration;
 use std::{env, fs, thread};
 
-use blackbox::Database;
+use blackbox::{Database, ServerUrl};
 use testbed::balancer::Balancer;
 
 use crate::{Controls, Supervised, Traffic, default_worker, print_log, replica};
@@ -83,9 +83,9 @@ pub fn serve(layout: Layout) {
     }
     println!("These URLs forward to the processes, which get a new PORT at each start.");
     println!("The database starts empty, also after a save.");
-    println!("psql {}", database.url());
+    println!("{}", ServerUrl::client_command(&database.url()));
     if let Some(url) = database.redis_url() {
-        println!("redis-cli -u {url}");
+        println!("{}", ServerUrl::client_command(&url));
     }
     if layout >= Layout::WithWorker {
         let paths = hidden_paths.join(", ");

@@ -66,6 +66,20 @@ impl ServerUrl {
         self.origin(address) + &self.tail
     }
 
+    /// Returns the shell command that opens psql or redis-cli on one of backlings' servers. The password
+    /// goes in an environment variable, because other users can read a command's arguments.
+    pub fn client_command(url: &str) -> String {
+        let url = Self::parse(url).expect("backlings provides a valid URL");
+        let (user, password) = (&url.user, &url.password);
+        let location = format!("{}{}", url.address, url.tail);
+
+        if url.scheme == "redis" {
+            format!("REDISCLI_AUTH={password} redis-cli -u redis://{location}")
+        } else {
+            format!("PGPASSWORD={password} psql postgres://{user}@{location}")
+        }
+    }
+
     fn origin(&self, address: SocketAddr) -> String {
         let credentials = match (self.user.as_str(), self.password.as_str()) {
             ("", "") => String::new(),
@@ -87,6 +101,18 @@ mod tests {
         assert_eq!(
             url.via("127.0.0.1:9".parse().unwrap()),
             "redis://:pw@127.0.0.1:9/7?a=b"
+        );
+    }
+
+    #[test]
+    fn a_client_gets_the_password_from_its_environment() {
+        assert_eq!(
+            ServerUrl::client_command("postgres://me:pw@127.0.0.1:1/shop"),
+            "PGPASSWORD=pw psql postgres://me@127.0.0.1:1/shop"
+        );
+        assert_eq!(
+            ServerUrl::client_command("redis://default:pw@127.0.0.1:1/7"),
+            "REDISCLI_AUTH=pw redis-cli -u redis://127.0.0.1:1/7"
         );
     }
 

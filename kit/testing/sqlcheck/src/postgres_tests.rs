@@ -141,7 +141,9 @@ fn parse(text: &str) -> Value {
 fn psql(name: &str, script: &str) -> String {
     let path = env::temp_dir().join(format!("sqlcheck-{}.sql", process::id()));
     fs::write(&path, script).unwrap();
-    let output = Command::new(env::var_os("PSQL").unwrap())
+    // `PSQL` is a shell command that connects to the server.
+    let output = Command::new("sh")
+        .args(["-c", r#"eval "$PSQL" '"$@"'"#, "psql"])
         .args([
             "-XAtq",
             "--set=ON_ERROR_STOP=1",
@@ -149,7 +151,6 @@ fn psql(name: &str, script: &str) -> String {
             "--file",
         ])
         .arg(&path)
-        .arg(env::var("BACKLINGS_POSTGRES_URL").unwrap())
         .output()
         .unwrap();
     fs::remove_file(path).unwrap();

@@ -54,19 +54,6 @@ impl LabServer {
         }
     }
 
-    /// Returns the command that opens an interactive session when it is followed by a URL.
-    pub fn client(self) -> Option<&'static str> {
-        match self {
-            Self::Postgres | Self::PostgresReplica => Some("psql"),
-            Self::Redis => Some("redis-cli -u"),
-            Self::Rabbitmq
-            | Self::Kafka
-            | Self::Kubernetes
-            | Self::Prometheus
-            | Self::Terraform => None,
-        }
-    }
-
     /// Returns whether the tests run the product's own tools, which backlings has to find for them.
     pub fn has_tools(self) -> bool {
         matches!(self, Self::Kubernetes | Self::Prometheus | Self::Terraform)

@@ -140,7 +140,7 @@ impl Installer {
             Package::Rabbitmq => vec![conda(&["rabbitmq-server"])],
             Package::Kafka => vec![conda(&["openjdk"]), unpack(&kafka_archive(), &prefix)],
             Package::Kubernetes => {
-                let names = ["etcd", "kubernetes-server", "kubernetes-client"];
+                let names = ["etcd", "kubernetes-server", "kubernetes-client", "openssl"];
                 match self.platform {
                     Platform::LinuxX86 => vec![conda(&names)],
                     // conda-forge only builds later versions for ARM.

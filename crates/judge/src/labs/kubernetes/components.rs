@@ -10,6 +10,11 @@ pub const TOKEN_FILE: &str = "tokens.csv";
 /// The certificate that the API server generates in its directory.
 pub const CERTIFICATE: &str = "certificates/apiserver.crt";
 
+/// The files that hold an [`EtcdCertificate`](super::EtcdCertificate), in the directories of etcd
+/// and the API server.
+pub const ETCD_CERTIFICATE: &str = "etcd.crt";
+pub const ETCD_KEY: &str = "etcd.key";
+
 /// etcd 3.4 doesn't run on 64-bit ARM without this. It has no effect elsewhere.
 pub(super) const ETCD_ENV: &[(&str, &str)] = &[("ETCD_UNSUPPORTED_ARCH", "arm64")];
 
@@ -37,33 +42,51 @@ impl Component {
     }
 }
 
-pub fn etcd(client_port: u16, peer_port: u16) -> Component {
-    let client_url = format!("http://127.0.0.1:{client_port}");
-    let peer_url = format!("http://127.0.0.1:{peer_port}");
+/// Returns an etcd that only accepts clients and peers with the [`ETCD_CERTIFICATE`] in `dir`.
+pub fn etcd(client_port: u16, peer_port: u16, dir: &Path) -> Component {
+    let client_url = format!("https://127.0.0.1:{client_port}");
+    let peer_url = format!("https://127.0.0.1:{peer_port}");
+    let certificate = dir.join(ETCD_CERTIFICATE);
+    let key = dir.join(ETCD_KEY);
+
+    let mut args = vec![
+        "--data-dir=data".into(),
+        format!("--listen-client-urls={client_url}"),
+        format!("--advertise-client-urls={client_url}"),
+        format!("--listen-peer-urls={peer_url}"),
+        format!("--initial-advertise-peer-urls={peer_url}"),
+        format!("--initial-cluster=default={peer_url}"),
+    ];
+    for prefix in ["--", "--peer-"] {
+        args.extend([
+            format!("{prefix}client-cert-auth"),
+            format!("{prefix}trusted-ca-file={}", certificate.display()),
+            format!("{prefix}cert-file={}", certificate.display()),
+            format!("{prefix}key-file={}", key.display()),
+        ]);
+    }
 
     Component {
-        args: vec![
-            "--data-dir=data".into(),
-            format!("--listen-client-urls={client_url}"),
-            format!("--advertise-client-urls={client_url}"),
-            format!("--listen-peer-urls={peer_url}"),
-            format!("--initial-advertise-peer-urls={peer_url}"),
-            format!("--initial-cluster=default={peer_url}"),
-        ],
+        args,
         env: ETCD_ENV,
         ready: "ready to serve client requests",
     }
 }
 
-/// Returns an API server on `port`, whose [`TOKEN_FILE`] and [`CERTIFICATE`] are in `dir`.
+/// Returns an API server on `port`, whose [`TOKEN_FILE`], [`CERTIFICATE`] and
+/// [`ETCD_CERTIFICATE`] are in `dir`.
 pub fn api_server(port: u16, etcd_port: u16, dir: &Path) -> Component {
     let certificates = dir.join("certificates");
     // The certificate's key also signs service account tokens.
     let key = certificates.join("apiserver.key");
+    let etcd_certificate = dir.join(ETCD_CERTIFICATE);
 
     let args = vec![
         format!("--secure-port={port}"),
-        format!("--etcd-servers=http://127.0.0.1:{etcd_port}"),
+        format!("--etcd-servers=https://127.0.0.1:{etcd_port}"),
+        format!("--etcd-cafile={}", etcd_certificate.display()),
+        format!("--etcd-certfile={}", etcd_certificate.display()),
+        format!("--etcd-keyfile={}", dir.join(ETCD_KEY).display()),
         format!("--token-auth-file={}", dir.join(TOKEN_FILE).display()),
         format!("--cert-dir={}", certificates.display()),
         format!("--service-account-key-file={}", key.display()),

@@ -1,17 +1,20 @@
 //! Runs a Kubernetes control plane.
 
+mod certificate;
 pub mod components;
 
 use std::path::Path;
 
 use backlings_base::supervise::Launch;
 
+pub use certificate::{EtcdCertificate, OPENSSL};
+
 use super::installation::find_program;
 use super::recipe::Recipe;
 use super::script::Script;
 use super::toolset::Toolset;
 use crate::EnvironmentError;
-use crate::external::tool::{Tool, Version, tool};
+use crate::external::tool::{Program, Tool, Version, tool};
 use crate::external::{free_ports, secret};
 use components::Component;
 
@@ -33,7 +36,7 @@ pub const KUBECTL: Tool = Tool {
     ..tool(&["kubectl"], Version(1, 30, 0))
 };
 
-pub(super) const TOOLSET: Toolset = Toolset {
+const TOOLSET: Toolset = Toolset {
     tools: &[
         ("BACKLINGS_KUBE_APISERVER", &KUBE_APISERVER),
         (
@@ -47,11 +50,15 @@ pub(super) const TOOLSET: Toolset = Toolset {
 };
 
 const ETCD_SCRIPT: &str = r#"
+printf %s "$CERTIFICATE" > etcd.crt
+printf %s "$KEY" > etcd.key
 export ETCD_UNSAFE_NO_FSYNC=true
 exec "$PROGRAM" $ARGS
 "#;
 
 const API_SERVER_SCRIPT: &str = r#"
+printf %s "$CERTIFICATE" > etcd.crt
+printf %s "$KEY" > etcd.key
 printf %s "$TOKENS" > tokens.csv
 exec "$PROGRAM" $ARGS
 "#;
@@ -67,14 +74,23 @@ exec "$PROGRAM" $ARGS
 /// for a pod's made-up address never leaves the machine.
 const DEAD_END: &str = "http://127.0.0.1:0";
 
+/// Returns the API server, if the rest of the control plane and OpenSSL are installed too.
+pub(super) fn find() -> Result<Program, EnvironmentError> {
+    let api_server = TOOLSET.find()?;
+    certificate::find_openssl()?;
+    Ok(api_server)
+}
+
 /// The tests play the nodes, and empty the cluster before each scenario, so there is no reset here.
 pub(super) fn recipe() -> Result<Recipe, EnvironmentError> {
     let [etcd_port, peer_port, port] = free_ports()?;
     let token = secret();
+    let dir = Path::new(".");
 
-    let etcd = script(&ETCD, ETCD_SCRIPT, components::etcd(etcd_port, peer_port))?;
+    let etcd = components::etcd(etcd_port, peer_port, dir);
+    let mut etcd = script(&ETCD, ETCD_SCRIPT, etcd)?;
 
-    let api_server = components::api_server(port, etcd_port, Path::new(".")).with(&[
+    let api_server = components::api_server(port, etcd_port, dir).with(&[
         // The tests serve the pods' logs on 127.0.0.1, and the nodes' names don't resolve.
         "--kubelet-preferred-address-types=InternalIP",
         // A webhook could name any server. Without a controller for it, a new node's taint would stay.
@@ -84,6 +100,12 @@ pub(super) fn recipe() -> Result<Recipe, EnvironmentError> {
     let mut api_server = script(&KUBE_APISERVER, API_SERVER_SCRIPT, api_server)?;
     let tokens = components::token_file(&token);
     api_server.env.push(("TOKENS", tokens.into()));
+
+    let EtcdCertificate { certificate, key } = EtcdCertificate::generate()?;
+    for server in [&mut etcd, &mut api_server] {
+        server.env.push(("CERTIFICATE", certificate.clone().into()));
+        server.env.push(("KEY", key.clone().into()));
+    }
 
     let kubectl = find_program(KUBECTL.name(), &KUBECTL)?;
     let mut scripts = vec![etcd, api_server];

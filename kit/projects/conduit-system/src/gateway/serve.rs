@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 use std::{env, thread};
 
-use blackbox::{Companion, Database, Launch, Signal};
+use blackbox::{Companion, Database, Launch, ServerUrl, Signal};
 use testbed::client;
 
 use super::{Gateway, Instances, Settings};
@@ -129,7 +129,7 @@ fn print_overview(gateway: &Gateway, processes: &[Supervised<'_>], database: &Da
         );
     }
     println!("{:14} {}", "registry", settings.registry_url());
-    println!("psql {}", database.url());
+    println!("{}", ServerUrl::client_command(&database.url()));
     println!("The database starts empty, also after a save.");
     println!(
         "Stop a process with `kill PID`, or crash it with `kill -9 PID`. It is then replaced."
