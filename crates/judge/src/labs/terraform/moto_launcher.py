@@ -8,7 +8,19 @@ import os
 import sys
 
 PORT = sys.argv[1]
-SERVICES = {"dynamodb", "ec2", "iam", "logs", "s3", "s3control", "sns", "sqs", "ssm", "sts"}
+SERVICES = {
+    "dynamodb",
+    "dynamodbstreams",
+    "ec2",
+    "iam",
+    "logs",
+    "s3",
+    "s3control",
+    "sns",
+    "sqs",
+    "ssm",
+    "sts",
+}
 
 
 def forbid_connections(event, _arguments):
