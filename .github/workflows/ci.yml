@@ -68,9 +68,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        # `xcode-27` is the only runner that has macOS 27.
         os: >-
           ${{ fromJSON(inputs.linux-only && '["ubuntu-24.04", "ubuntu-24.04-arm"]'
-          || '["ubuntu-24.04", "ubuntu-24.04-arm", "macos-latest", "windows-latest"]') }}
+          || '["ubuntu-24.04", "ubuntu-24.04-arm", "macos-latest", "xcode-27", "windows-latest"]') }}
         rust: ["1.93", stable]
     env:
       RUSTUP_TOOLCHAIN: ${{ matrix.rust }}

@@ -29,6 +29,7 @@ mod package;
 #[cfg(unix)]
 mod parcels;
 mod parts;
+mod profiles;
 mod reference;
 #[cfg(unix)]
 mod respd;

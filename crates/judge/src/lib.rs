@@ -48,7 +48,7 @@ pub use sources::walk::all_files;
 pub use sources::{Unreadable, added_files, formatting, rust_source, source_lines};
 pub use toolchains::go::for_exercises::GoToolchain;
 pub use toolchains::python::Python;
-pub use toolchains::rust::{Toolchain, clean_env};
+pub use toolchains::rust::{STRIP, Toolchain, clean_env};
 pub use verdict::environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
 pub use verdict::evidence::{Hang, HangState, Prints, Rerun, Stack};
 pub use verdict::explanation::{Certainty, Frame, KnownMistake, RuleReference, Trace, TraceKind};

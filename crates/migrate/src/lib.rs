@@ -4,6 +4,7 @@
 //! or the contents of what it migrates, and does nothing if that is current. A read-only workspace
 //! stays as it is.
 
+mod cargo_profiles;
 #[cfg(test)]
 #[path = "../../workspace/src/fixture/hello.rs"]
 mod fixture;
@@ -27,6 +28,7 @@ const STEPS: &[Step] = &[
     languages::resolve_implied,
     languages::mark_unselected_versions,
     roadmaps::keep_place,
+    cargo_profiles::keep_macros_unstripped,
 ];
 
 /// Runs every step, and returns the errors of those that failed.

@@ -52,7 +52,7 @@ impl Baseline {
                 "-C",
                 "codegen-units=256",
                 "-C",
-                "strip=debuginfo",
+                &format!("strip={}", backlings_judge::STRIP),
             ]);
         if cfg!(target_os = "linux") {
             rustc.args(["-C", "link-arg=-Wl,-O0"]);

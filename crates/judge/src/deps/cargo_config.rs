@@ -45,7 +45,7 @@ fn has_config_file(dir: &Path) -> bool {
 
 /// Overrides for the settings that affect the build. As environment variables, they take precedence
 /// over every config file.
-const OVERRIDES: [(&str, &str); 16] = [
+const OVERRIDES: [(&str, &str); 17] = [
     ("CARGO_ENCODED_RUSTFLAGS", ""),
     ("RUSTC_WRAPPER", ""),
     ("RUSTC_WORKSPACE_WRAPPER", ""),
@@ -61,7 +61,10 @@ const OVERRIDES: [(&str, &str); 16] = [
     ("CARGO_PROFILE_DEV_LTO", "false"),
     ("CARGO_PROFILE_DEV_PANIC", "unwind"),
     ("CARGO_PROFILE_DEV_RPATH", "false"),
+    // macOS 27 can't load a procedural macro that Rust 1.97 or older has stripped. An override
+    // doesn't inherit this setting.
     ("CARGO_PROFILE_DEV_STRIP", "none"),
+    ("CARGO_PROFILE_DEV_BUILD_OVERRIDE_STRIP", "none"),
     // Crates already build in parallel, and splitting each into codegen units accounts for a fifth
     // of the build time.
     ("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1"),

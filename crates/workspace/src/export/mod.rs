@@ -181,6 +181,12 @@ fn manifest(
     for lint in course.allowed_lints() {
         let _ = writeln!(text, "{lint} = \"allow\"");
     }
+    if !dependencies.is_empty() {
+        text.push_str(
+            "\n# macOS 27 can't load a procedural macro that Rust 1.97 or older has stripped.\n\
+             [profile.release.build-override]\nstrip = \"none\"\n",
+        );
+    }
     text + "\n# This keeps cargo from looking for a workspace in a parent directory.\n[workspace]\n"
 }
 

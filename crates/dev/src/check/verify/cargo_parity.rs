@@ -12,7 +12,7 @@ use backlings_base::fs_util;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, ExitKind, Job, Limits, Stream, Termination, run_parallel};
 use backlings_course::{Exercise, ExpectedFailure, File, VerdictName};
-use backlings_judge::{group_env, set_env};
+use backlings_judge::{STRIP, group_env, set_env};
 use backlings_workspace::Workspace;
 use backlings_workspace::setup::{self, CargoPackages, InitOptions};
 
@@ -185,7 +185,7 @@ impl Checker<'_> {
             .iter()
             .map(|job| setup::package_of(self.course, job.exercise));
         for group in groups.collect::<BTreeSet<_>>() {
-            text += &format!("\n[profile.dev.package.exercises-{group}]\nstrip = \"debuginfo\"\n");
+            text += &format!("\n[profile.dev.package.exercises-{group}]\nstrip = \"{STRIP}\"\n");
         }
         Ok(std::fs::write(path, text)?)
     }

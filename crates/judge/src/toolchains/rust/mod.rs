@@ -17,6 +17,14 @@ use serde::{Deserialize, Serialize};
 use crate::external::tool::Version;
 use crate::{EnvironmentError, Overrides};
 
+/// What is stripped from a test binary, so that it links faster. On macOS, rustc strips with a separate
+/// program, which can crash unless rustup's proxy has set its library path.
+pub const STRIP: &str = if cfg!(target_os = "macos") {
+    "none"
+} else {
+    "debuginfo"
+};
+
 /// The oldest supported compiler, from `rust-version` in Cargo.toml.
 const MIN_VERSION: &str = env!("CARGO_PKG_RUST_VERSION");
 

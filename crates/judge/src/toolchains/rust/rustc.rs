@@ -13,7 +13,7 @@ use backlings_base::supervise::{
 use serde::Deserialize;
 
 use super::artifacts::Artifacts;
-use super::clean_env;
+use super::{STRIP, clean_env};
 use crate::external::line_buffer::by_line;
 use crate::verdict::environment_error::{INSTALL_C_TOOLCHAIN, remedy, shown_cache};
 use crate::{Diagnostic, EnvironmentError, JudgeError, Level, Location, set_env};
@@ -111,7 +111,7 @@ impl Output {
     fn arguments(&self) -> Vec<OsString> {
         match self {
             Self::Binary { path, .. } | Self::Untrusted { path, .. } => {
-                let mut args: Vec<OsString> = vec!["-C".into(), "strip=debuginfo".into()];
+                let mut args: Vec<OsString> = vec!["-C".into(), format!("strip={STRIP}").into()];
                 if cfg!(target_os = "linux") {
                     args.extend(["-C".into(), "link-arg=-Wl,-O0".into()]);
                 }

@@ -44,7 +44,9 @@ fn settings(toml: &str) -> Vec<String> {
     for line in toml.lines() {
         let code = line.split('#').next().unwrap_or_default();
         let code = code.replace(char::is_whitespace, "").to_lowercase();
-        if SETTINGS.iter().any(|setting| code.contains(setting)) {
+        // A table's header, such as `[profile.release]`, doesn't set or select anything.
+        let is_header = code.starts_with("[profile.");
+        if !is_header && SETTINGS.iter().any(|setting| code.contains(setting)) {
             lines.push(code);
         }
     }
@@ -62,6 +64,12 @@ mod tests {
         let edited = "[dependencies]\r\npprof = \"0.15\"\r\n[profile.dev]\r\ndebug = true\r\n\
             # opt-level = 3\r\n[profile.dev.package]\r\nargon2.opt-level=3 # for logins\r\n";
         assert_eq!(settings(edited), settings(MANIFEST));
+    }
+
+    #[test]
+    fn a_ticket_that_was_opened_without_the_strip_settings_has_the_same_settings() {
+        let current = format!("{MANIFEST}[profile.release.build-override]\nstrip = \"none\"\n");
+        assert_eq!(settings(&current), settings(MANIFEST));
     }
 
     #[test]
