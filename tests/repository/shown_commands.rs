@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use backlings_course::Course;
 use backlings_dev::check::{Finding, check_commands};
 
 use crate::{files, root};
@@ -28,6 +29,34 @@ fn the_commands_in_the_manual_can_be_pasted() {
         files(dir, &mut paths);
     }
     assert_clean(&paths, &[".md", ".md.txt", ".toml"], check_commands);
+}
+
+/// A learner gets these with a starter, or when they take a stage's solution.
+#[test]
+fn the_commands_in_the_projects_readmes_can_be_pasted() {
+    let course = Course::from_dir(root()).unwrap();
+    let mut problems = BTreeSet::new();
+    for project in course.projects() {
+        let stage = course.stages(&project.name)[0];
+        for &language in &project.languages {
+            let revisions = course.project_versions(stage, language).unwrap();
+            for file in revisions
+                .iter()
+                .flatten()
+                .filter(|it| it.name.ends_with(".md"))
+            {
+                let path = format!("{}/{}/{}", project.name, language.name(), file.name);
+                let text = file.text();
+                for finding in check_commands(&path, &text) {
+                    problems.insert(format!("{path}: {}", finding.what));
+                }
+                if text.contains("--from-literal") {
+                    problems.insert(format!("{path}: `ps` shows a secret that is an argument"));
+                }
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
 }
 
 #[test]
