@@ -105,6 +105,9 @@ class _Growth:
     def _attempt(self, small: int, large: int) -> AssertionError | None:
         work = self.rule.work
         costs = self._costs(small)
+        if 0 in costs:
+            return None  # The clock is too coarse for the small inputs, so they predict nothing.
+
         while sum(costs) * work(large) > _BUDGET and large // 2 >= _MIN_RATIO * small:
             large //= 2
         limits = [max(_MIN_LIMIT, _SLACK * cost * work(large)) for cost in costs]

@@ -104,6 +104,11 @@ func (g growth) confirmed(small, large int) string {
 
 func (g growth) attempt(small, large int, final *trial) string {
 	costs := g.costs(small)
+	if slices.Contains(costs, 0) {
+		// The clock is too coarse for the small inputs, so they predict nothing.
+		return ""
+	}
+
 	var total float64
 	for _, cost := range costs {
 		total += cost
@@ -185,9 +190,9 @@ func (tr *trial) supervise(t testing.TB, describe func(overLimit bool) string, w
 	var elapsed, user time.Duration
 	timed := func() {
 		userStart, systemStart := cpuTimes()
-		start := time.Now()
+		start := wallTime()
 		work()
-		elapsed = time.Since(start)
+		elapsed = wallTime() - start
 		userEnd, systemEnd := cpuTimes()
 
 		// A busy machine lengthens the wall-clock time, and a coarse CPU clock shows 0 or too much.

@@ -45,6 +45,12 @@ func TestAnExpensiveQuadraticAnswerFailsAtTheSmallerSizes(t *testing.T) {
 	check.Equal(t, "the largest size", largest, 8_000)
 }
 
+func TestALinearAnswerPassesIfTheClockIsTooCoarseForTheSmallInputs(t *testing.T) {
+	const tick = 15_625_000
+	failure, _ := judgeModel(func(n int) int { return 2_000 * n / tick * tick })
+	check.Equal(t, "the failure", failure, "")
+}
+
 func TestOneSlowRunIsNotAFailure(t *testing.T) {
 	stall := int(10 * time.Second)
 	failure, _ := judgeModel(func(n int) int {

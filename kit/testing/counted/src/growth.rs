@@ -132,6 +132,11 @@ impl<R: FnMut(usize, &[Duration]) -> Result<Vec<Duration>, Stop>> Growth<R> {
     fn attempt(&mut self, small: usize, mut large: usize) -> Result<Option<String>, String> {
         let rule = self.rule;
         let costs = self.costs(small)?;
+        if costs.contains(&0.0) {
+            // The clock is too coarse for the small inputs, so they predict nothing.
+            return Ok(None);
+        }
+
         while rule.predict(costs.iter().sum(), large) > BUDGET && large / 2 >= MIN_RATIO * small {
             large /= 2;
         }
@@ -349,6 +354,13 @@ mod tests {
         let (failure, largest) = judge(|n| 50 * n * n);
         assert!(failure.is_some());
         assert_eq!(largest, 8_000);
+    }
+
+    #[test]
+    fn a_linear_answer_passes_if_the_clock_is_too_coarse_for_the_small_inputs() {
+        const TICK: u64 = 15_625_000;
+        let (failure, _) = judge(|n| 2_000 * n / TICK * TICK);
+        assert_eq!(failure, None);
     }
 
     #[test]

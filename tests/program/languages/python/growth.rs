@@ -44,3 +44,18 @@ fn deep_python_fails_for_growth_only_if_a_second_attempt_confirms_it() {
                        Solution.stalled = True\n    while True: pass\nreturn 2 * n";
     assert_eq!(judge(&project, stalls_once)["verdict"], "passed");
 }
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_python_passes_for_growth_if_the_small_inputs_measure_zero() {
+    let project = course();
+    let stopped_clock = "import time\n\ntime.perf_counter = lambda: 0.0\n";
+    write(
+        &project.course_dir().join(DIR).join("test_double.py"),
+        &format!("{stopped_clock}{TESTS}"),
+    );
+    project.init(&["--language", "python"]);
+
+    let answer = "while n == 1000: pass\nreturn 2 * n";
+    assert_eq!(judge(&project, answer)["verdict"], "passed");
+}
