@@ -6,6 +6,9 @@
 
 mod fixture;
 mod portable;
+#[cfg(target_os = "linux")]
+#[path = "../support/skip.rs"]
+mod skip;
 mod support;
 
 // These modules need a Unix shell and signals.
@@ -23,3 +26,5 @@ mod killed;
 mod leftovers;
 #[cfg(target_os = "linux")]
 mod usage;
+#[cfg(target_os = "linux")]
+mod without_proc;

@@ -1,4 +1,4 @@
-//! Reads the resource usage of a process group from macOS's libproc.
+//! Reads the list of processes and their resource usage from macOS's libproc.
 
 use std::mem::MaybeUninit;
 use std::ptr;
@@ -8,15 +8,11 @@ use rustix::process::Pid;
 
 use crate::supervise::monitor::Usage;
 
-/// The maximum number of processes that are sampled.
-const MAX_PROCESSES: usize = 1024;
-
-/// Returns the combined usage of the processes in `group`, including the CPU time of their
-/// terminated children.
-pub fn usage(group: Pid) -> Usage {
+/// Returns the combined usage of `processes`, including the CPU time of their terminated children.
+pub fn usage(processes: impl Iterator<Item = Pid>) -> Usage {
     let mut memory = 0;
     let mut ticks = 0;
-    for process in members(group).filter_map(resource_usage) {
+    for process in processes.filter_map(resource_usage) {
         // Unlike the resident size, the footprint includes memory that macOS has compressed.
         memory += process.ri_phys_footprint;
         ticks += process.ri_user_time + process.ri_system_time;
@@ -28,17 +24,22 @@ pub fn usage(group: Pid) -> Usage {
     }
 }
 
-fn members(group: Pid) -> impl Iterator<Item = libc::pid_t> {
-    let mut pids: [libc::pid_t; MAX_PROCESSES] = [0; MAX_PROCESSES];
-    let bytes = size_of_val(&pids) as libc::c_int;
+/// Returns the PIDs of all processes on the machine.
+pub fn all_processes() -> Vec<libc::pid_t> {
+    // SAFETY: with a null pointer, the call only returns the number of processes, plus a margin.
+    let capacity = unsafe { libc::proc_listallpids(ptr::null_mut(), 0) };
+    let mut pids: Vec<libc::pid_t> = vec![0; capacity.try_into().unwrap_or(0)];
+
+    let bytes = size_of_val(pids.as_slice()) as libc::c_int;
     // SAFETY: the pointer and the size describe `pids`.
-    let count =
-        unsafe { libc::proc_listpgrppids(group.as_raw_pid(), pids.as_mut_ptr().cast(), bytes) };
-    pids.into_iter().take(count.try_into().unwrap_or(0))
+    let count = unsafe { libc::proc_listallpids(pids.as_mut_ptr().cast(), bytes) };
+    pids.truncate(count.try_into().unwrap_or(0));
+    pids
 }
 
 /// Returns `None` if the process is gone.
-fn resource_usage(pid: libc::pid_t) -> Option<libc::rusage_info_v2> {
+fn resource_usage(process: Pid) -> Option<libc::rusage_info_v2> {
+    let pid = process.as_raw_pid();
     let mut info = MaybeUninit::<libc::rusage_info_v2>::zeroed();
     // SAFETY: the buffer has the type that this flavor expects, and zeroed memory is a valid value
     // of that type.

@@ -10,6 +10,7 @@ pub(super) mod handle;
 #[cfg(target_os = "macos")]
 mod libproc;
 pub(super) mod protocol;
+mod session;
 pub(super) mod tree;
 
 use std::io::{self, Read as _};

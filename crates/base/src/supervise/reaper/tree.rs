@@ -1,6 +1,5 @@
 //! Tracks, reaps and kills a job's process tree from inside the reaper.
 
-#[cfg(target_os = "linux")]
 use std::collections::HashSet;
 use std::mem::MaybeUninit;
 use std::path::PathBuf;
@@ -8,6 +7,7 @@ use std::time::Duration;
 
 use rustix::process::{self, Pid, Signal, WaitOptions, WaitStatus};
 
+use super::session;
 use crate::supervise::monitor::{Usage, UsageSource};
 use crate::supervise::outcome::ExitKind;
 #[cfg(target_os = "linux")]
@@ -64,7 +64,7 @@ impl Tree {
     /// Returns whether no process was left at the last [`Tree::reap`].
     #[cfg(not(target_os = "linux"))]
     pub fn is_empty(&self) -> bool {
-        self.childless && process::test_kill_process_group(self.program).is_err()
+        self.childless && session::members(self.program).next().is_none()
     }
 
     /// Kills all remaining processes and waits for them. Returns how many were killed, apart from
@@ -81,7 +81,7 @@ impl Tree {
         let mut killed = 0;
         loop {
             let Some(children) = procfs::children() else {
-                return self.kill_group();
+                return self.kill_session();
             };
             linux::kill(&children);
 
@@ -107,17 +107,54 @@ impl Tree {
     /// Kills all remaining processes. Returns 1 if there were any.
     #[cfg(not(target_os = "linux"))]
     pub(crate) fn kill_all(&mut self) -> usize {
-        self.kill_group()
+        self.kill_session()
     }
 
-    /// Kills the program's process group, which is all we can reach without a process list, and
-    /// waits for the program to exit.
-    fn kill_group(&mut self) -> usize {
-        let killed = process::kill_process_group(self.program, Signal::KILL).is_ok();
+    /// Kills the process groups in the program's session, which is all we can reach without `/proc`.
+    /// Returns 1 if there were any.
+    fn kill_session(&mut self) -> usize {
+        let mut signaled = HashSet::new();
+        let mut has_killed = false;
+        let mut next = Some(self.program);
+        while let Some(group) = next {
+            signaled.insert(group);
+            if process::kill_process_group(group, Signal::KILL).is_ok() {
+                has_killed = true;
+                self.reap_group(group);
+            }
+
+            // A process can start a new group until it is killed, so search again after each one.
+            self.reap();
+            next = self.group_other_than(&signaled);
+        }
+
+        // macOS can't signal a program that is already exiting.
         while self.exit.is_none() && !self.childless {
             self.reap_one(WaitOptions::empty());
         }
-        usize::from(killed)
+        usize::from(has_killed)
+    }
+
+    /// Returns a process group in the program's session that isn't in `known`.
+    fn group_other_than(&self, known: &HashSet<Pid>) -> Option<Pid> {
+        // On Linux, this is much faster than a search that finds nothing.
+        if self.is_empty() {
+            return None;
+        }
+
+        let members = session::members(self.program);
+        let mut groups = members.filter_map(|member| process::getpgid(Some(member)).ok());
+        groups.find(|group| !known.contains(group))
+    }
+
+    /// Waits for our children in a group that has been killed.
+    fn reap_group(&mut self, group: Pid) {
+        let wait = || rustix::io::retry_on_intr(|| process::waitpgid(group, WaitOptions::empty()));
+        while let Ok(Some((pid, status))) = wait() {
+            if pid == self.program {
+                self.exit = exit(status);
+            }
+        }
     }
 
     /// Reaps one child. Returns `None` if no child has exited or there are no children.
@@ -147,7 +184,7 @@ impl UsageSource for Tree {
         #[cfg(target_os = "linux")]
         let running = procfs::usage(&procfs::descendants());
         #[cfg(target_os = "macos")]
-        let running = super::libproc::usage(self.program);
+        let running = super::libproc::usage(session::members(self.program));
         #[cfg(not(any(target_os = "linux", target_os = "macos")))]
         let running = Usage::default();
         Usage {
