@@ -3,8 +3,8 @@
 
 use std::fs;
 
-use crate::Run;
 use crate::syntax::{self, Command};
+use crate::{Run, old_bash};
 
 /// Parts of error messages, separated by `|`, and what they mean.
 #[rustfmt::skip]
@@ -20,8 +20,6 @@ const ERRORS: &[(&str, &str)] = &[
     ("unexpected end of file|unexpected token `fi'|unexpected token `done'|unexpected token `else'",
         "Check that each block has the form `if ...; then ...; fi` or `for ...; do ...; done`, and that the script doesn't end with `|` or `&&`."),
     ("missing argument to `-exec'|no terminating \";\"", "End find's `-exec` with `{} +` or `{} \\;`, including the space."),
-    ("mapfile: command not found|readarray: command not found|declare: -A: invalid",
-        "This needs bash 4, but the first bash on your PATH is older, as the one in macOS is."),
     ("never defined|undefined function", "This machine's awk doesn't have that function. Only gawk has `asort`, `asorti` and `gensub`."),
     ("/dev/tty|a terminal is required", "The tests run the script without a terminal, so it can't prompt for input."),
     ("/files/home", HOME),
@@ -50,6 +48,7 @@ impl Run<'_> {
         };
         let in_script = |what: Option<String>| Some(format!("{name}: {}", what?));
         in_script(ignored_shebang(text, &code))
+            .or_else(|| in_script(old_bash::explain(&code, &self.stderr)))
             .or_else(in_command)
             .or_else(|| in_script(self.explain_error(&code)))
             .or_else(|| in_script(self.environment(&code, &commands)))

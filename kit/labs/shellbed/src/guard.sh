@@ -32,11 +32,28 @@ redirect_mktemp() {
     done
     [[ ${TMPDIR:-/tmp} =~ $shared ]] && export TMPDIR=$OWN_TMPDIR
 
-    # macOS's mktemp ignores TMPDIR unless it is part of the template.
-    case ${*:-} in
-    '' | -d) set -- ${1+"$1"} "$TMPDIR/tmp.XXXXXXXXXX" ;;
-    esac
-    exec mktemp "$@"
+    [[ $(TMPDIR=$OWN_TMPDIR mktemp -u 2>/dev/null) == "$OWN_TMPDIR"/* ]] && exec mktemp "$@"
+    macos_mktemp "$@"
+}
+
+# With -t, or without a template, macOS's mktemp ignores TMPDIR. This passes it a full template instead.
+macos_mktemp() {
+    local option flags=() dir='' prefix='' arguments=("$@")
+    while getopts :dqup:t:-: option; do
+        case $option$OPTARG in
+        p*) dir=$OPTARG ;;
+        t*) prefix=$OPTARG ;;
+        -tmpdir*) dir=${OPTARG:7} ;;
+        -*) flags+=("--$OPTARG") ;;
+        [dqu]) flags+=("-$option") ;;
+        *) exec mktemp "$@" ;;
+        esac
+    done
+    shift $((OPTIND - 1))
+    [[ -n $prefix || $# = 0 ]] || exec mktemp "${arguments[@]}"
+
+    dir=${dir:-$TMPDIR}
+    exec mktemp "${flags[@]}" "${dir%/}/${prefix:-tmp}.XXXXXXXXXX" "$@"
 }
 
 group_of() {

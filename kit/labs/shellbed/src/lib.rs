@@ -39,6 +39,7 @@ mod guards;
 mod http;
 mod lines;
 mod neighbors;
+mod old_bash;
 mod outage;
 mod run;
 mod shell;

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use subprocess::{PATIENCE, poll};
 
-use crate::shell::NAME_WITH_SPACE;
+use crate::shell::{NAME_WITH_SPACE, write_program};
 use crate::{Reply, Shell, blocked};
 
 fn script(code: &str) -> Shell {
@@ -203,6 +203,7 @@ fn mktemp_uses_the_scripts_directory_in_place_of_a_shared_one() {
         "mktemp -u --tmpdir=/tmp/",
         "TMPDIR=/tmp mktemp -u",
         "mktemp -d",
+        "mktemp -t a.XXXXXX",
     ] {
         let shell = script_with_spaces(command);
         let path = shell.run(&[]).exits_with(0).stdout.clone();
@@ -212,6 +213,48 @@ fn mktemp_uses_the_scripts_directory_in_place_of_a_shared_one() {
 
     let code = r#"f=$(mktemp "$PWD/a.XXXXXX"); [ "${f%/*}" = "$PWD" ]"#;
     script(code).run(&[]).exits_with(0);
+}
+
+/// Prints the path that the `mktemp` of macOS would use, in which `-t` takes a prefix.
+const MACOS_MKTEMP: &str = r#"prefix= dir=
+while getopts dqup:t:-: option; do
+    case $option in t) prefix=$OPTARG ;; p) dir=$OPTARG ;; esac
+done
+shift $((OPTIND - 1))
+[ $# -gt 0 ] || prefix=${prefix:-tmp}
+[ -z "$prefix" ] || echo "${dir:-/var/folders}/$prefix.XXXXXXXXXX"
+[ $# = 0 ] || echo "${dir:+$dir/}$1""#;
+
+#[test]
+fn the_mktemp_of_macos_uses_the_scripts_directory_too() {
+    let shell = Shell::create(NAME_WITH_SPACE);
+    shell.program("mktemp", MACOS_MKTEMP);
+
+    // A guard runs the program from the user's `PATH`, which doesn't have the stand-in.
+    let guard = r#"sed 's|^PATH=.*|PATH=$SHELLBED_ROOT/bin:$PATH|' "$SHELLBED_ROOT/guards/mktemp""#;
+    let guard = shell.eval(guard).stdout;
+    write_program(&shell.path("mktemp"), guard);
+
+    let tmpdir = shell.root.join("files/tmp").display().to_string();
+    for (arguments, expected) in [
+        ("", "TMPDIR/tmp.XXXXXXXXXX"),
+        ("-dq", "TMPDIR/tmp.XXXXXXXXXX"),
+        ("--directory", "TMPDIR/tmp.XXXXXXXXXX"),
+        ("-t body", "TMPDIR/body.XXXXXXXXXX"),
+        ("-dt a.XXX", "TMPDIR/a.XXX.XXXXXXXXXX"),
+        ("-t 'my body' -d", "TMPDIR/my body.XXXXXXXXXX"),
+        ("-p /tmp -t body", "TMPDIR/body.XXXXXXXXXX"),
+        ("--tmpdir=out -d", "out/tmp.XXXXXXXXXX"),
+        ("-p out", "out/tmp.XXXXXXXXXX"),
+        ("a.XXXXXX", "a.XXXXXX"),
+    ] {
+        let printed = shell.eval(&format!("./mktemp {arguments}")).stdout;
+        assert_eq!(
+            printed.trim_end().replace(&tmpdir, "TMPDIR"),
+            expected,
+            "{arguments}"
+        );
+    }
 }
 
 #[test]
@@ -275,6 +318,10 @@ fn common_mistakes_and_differences_from_a_terminal_are_explained() {
         (r#"if [-f "$1" ]; then :; fi"#, "space after"),
         (r#"[ -f "$1"]"#, "spaces around"),
         ("echo $((0.99 * 3))", "integers"),
+        (
+            "echo 'declare: -A: invalid option' >&2; echo $((1.2.3.4))",
+            "needs bash 4",
+        ),
         ("$ ls", "prompt"),
         ("echo $EDITOR", "bash -u"),
         ("my_alias", "aliases"),
