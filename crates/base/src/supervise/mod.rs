@@ -14,10 +14,10 @@
 //!
 //! | | Linux | macOS | Other Unix | Windows |
 //! | --- | --- | --- | --- | --- |
-//! | Killed when the job ends or backlings is killed | all descendants | the process group | the process group | all descendants |
+//! | Killed when the job ends or backlings is killed | all descendants | the session | the session | all descendants |
 //! | Killed when only the reaper is killed | the process group | the process group | the process group | n/a |
-//! | Memory limit | all descendants | the process group | none | all descendants |
-//! | CPU time limit | all descendants | the process group | per process | all descendants |
+//! | Memory limit | all descendants | the session | none | all descendants |
+//! | CPU time limit | all descendants | the session | per process | all descendants |
 //! | Idle timeout | yes | yes | no | yes |
 //! | File size limit | yes | yes | yes | no |
 //!
