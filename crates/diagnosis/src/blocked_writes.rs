@@ -2,6 +2,7 @@
 //!
 //! To the code, such a write looks like any other that the system denies.
 
+use std::fs::File;
 use std::path::{Component, Path, PathBuf};
 
 use backlings_base::paths;
@@ -51,7 +52,7 @@ pub struct BlockedWrites {
 /// An error that a blocked write would cause.
 #[derive(Debug, PartialEq, Eq)]
 pub struct BlockedWrite {
-    /// Whether the error names a path outside the code's own directories.
+    /// Whether it is what failed, and names a path outside the code's own directories.
     pub(crate) is_certain: bool,
     pub remedy: String,
 }
@@ -74,15 +75,22 @@ impl BlockedWrites {
 
     /// Searches a verdict's first error or failure.
     pub(crate) fn in_verdict(&self, verdict: &Verdict) -> Option<BlockedWrite> {
-        let mut texts = vec![&verdict.output];
         // Python runs a module's top-level code when it loads the file.
-        texts.extend(errors(verdict).next().map(|error| &error.rendered));
+        let mut reported = Vec::from_iter(errors(verdict).next().map(|error| &error.rendered));
+        let mut logs = vec![&verdict.output];
         if let Some(failure) = verdict.first_failure() {
-            texts.extend(failure.trace.as_ref().map(|trace| &trace.summary));
-            texts.extend([&failure.message, &failure.details, &failure.output]);
+            reported.extend(failure.trace.as_ref().map(|trace| &trace.summary));
+            reported.push(&failure.message);
+            logs.extend([&failure.details, &failure.output]);
         }
 
-        self.in_texts(texts)
+        // A program may log a blocked write, and then fail for another reason.
+        let in_logs = || {
+            let mut write = self.in_texts(logs)?;
+            write.is_certain = false;
+            Some(write)
+        };
+        self.in_texts(reported).or_else(in_logs)
     }
 
     /// Searches what the learner's `main` printed, and how it ended.
@@ -110,7 +118,7 @@ impl BlockedWrites {
         }
 
         let paths = paths_in(&line);
-        match paths.iter().rfind(|path| !self.is_own(path)) {
+        match paths.iter().rfind(|path| self.is_blocked(path)) {
             Some(path) => {
                 Some(self.explain(&format!("backlings blocked a write to {path}."), true))
             }
@@ -121,10 +129,14 @@ impl BlockedWrites {
         }
     }
 
-    fn is_own(&self, path: &str) -> bool {
+    /// Returns whether the sandbox is the reason that the code can't use `path`.
+    fn is_blocked(&self, path: &str) -> bool {
         let path = Path::new(path);
         let goes_up = path.components().any(|it| it == Component::ParentDir);
-        !goes_up && self.own_dirs.iter().any(|dir| path.starts_with(dir))
+        let is_own = !goes_up && self.own_dirs.iter().any(|dir| path.starts_with(dir));
+
+        let is_unreadable = path.is_file() && File::open(path).is_err();
+        !is_own && !is_unreadable
     }
 
     fn explain(&self, cause: &str, is_certain: bool) -> BlockedWrite {
@@ -143,27 +155,33 @@ impl BlockedWrites {
 /// a parenthesis, because it may have spaces.
 fn paths_in(line: &str) -> Vec<&str> {
     let fields = line.split(['\'', '"', '‘', '’', ':', '(']);
-    let paths = fields.filter_map(|field| {
-        let mut starts = [0]
-            .into_iter()
-            .chain(field.match_indices(' ').map(|(at, _)| at + 1));
-        let start =
-            starts.find(|at| field[*at..].starts_with('/') || field[*at..].starts_with(".."))?;
-        Some(field[start..].trim_end())
-    });
-    paths.collect()
+    fields.filter_map(from_first_path).collect()
+}
+
+/// Drops the words before a path, such as `open` or `cannot create`.
+fn from_first_path(field: &str) -> Option<&str> {
+    let mut rest = field.trim();
+    while !rest.starts_with('/') && !rest.starts_with("..") {
+        (_, rest) = rest.split_once(' ')?;
+    }
+    Some(rest)
 }
 
 #[cfg(test)]
 mod tests {
+    use backlings_judge::Failure;
+
     use super::*;
 
-    fn find(line: &str) -> Option<BlockedWrite> {
-        let writes = BlockedWrites {
+    fn in_project() -> BlockedWrites {
+        BlockedWrites {
             own_dirs: vec!["/my course/chat".into()],
             config: Some("chat/backlings.toml".into()),
-        };
-        writes.in_line(line)
+        }
+    }
+
+    fn find(line: &str) -> Option<BlockedWrite> {
+        in_project().in_line(line)
     }
 
     #[test]
@@ -197,6 +215,23 @@ mod tests {
             "sqlite3.OperationalError: unable to open database file",
         ] {
             assert!(!find(line).expect(line).is_certain, "{line}");
+        }
+    }
+
+    #[test]
+    fn a_denial_that_was_only_logged_is_uncertain() {
+        let denial = "open /srv/log: permission denied";
+        for (message, output, is_certain) in [(denial, "", true), ("got 404", denial, false)] {
+            let verdict = Verdict {
+                failures: vec![Failure {
+                    message: message.into(),
+                    output: output.into(),
+                    ..Failure::default()
+                }],
+                ..Verdict::default()
+            };
+            let write = in_project().in_verdict(&verdict).unwrap();
+            assert_eq!(write.is_certain, is_certain, "{message}");
         }
     }
 

@@ -43,7 +43,8 @@ fn a_service_cannot_delete_other_projects_or_files() {
 #[test]
 fn a_service_writes_to_its_own_directories() {
     let commands = r#"mkdir -p a.out/b && echo >a.out/b/c && mv a.out/b/c "$TMPDIR" &&
-        rm "$(mktemp -p /dev/shm)" && echo >"$BACKLINGS_REPLAY_DIR/replay.sh" &&
+        echo >"$XDG_RUNTIME_DIR/control" && rm "$(mktemp -p /dev/shm)" &&
+        echo >"$BACKLINGS_REPLAY_DIR/replay.sh" &&
         echo "$JAVA_TOOL_OPTIONS" | grep -qF "java.io.tmpdir=\"$TMPDIR\"""#;
     let Some((project, _)) = project_running(commands) else {
         return;

@@ -14,9 +14,13 @@ pub(super) const VARIABLES: [&str; 3] = ["TMPDIR", "TMP", "TEMP"];
 #[cfg(unix)]
 const JAVA_OPTIONS: &str = "JAVA_TOOL_OPTIONS";
 
-/// Makes Java use `dir` for temporary files, unless the learner's own options name another.
+/// Sends the temporary files of programs that ignore `TMPDIR` to `dir`. The learner's own options for
+/// Java take precedence.
 #[cfg(unix)]
-pub(super) fn set_for_java(command: &mut std::process::Command, dir: &Path) {
+pub(super) fn redirect_other_files(command: &mut std::process::Command, dir: &Path) {
+    // Servers such as gunicorn create a control socket here, or else in the home directory.
+    command.env("XDG_RUNTIME_DIR", dir);
+
     // The JVM understands both kinds of quotes, but no escapes.
     let dir = dir.to_string_lossy().replace('"', r#""'"'""#);
     let own = env::var(JAVA_OPTIONS).unwrap_or_default();

@@ -18,7 +18,7 @@ use crate::{EnvironmentError, Judge};
 /// directory, and inherits the environment.
 #[derive(Clone, Debug, Default)]
 pub struct Access {
-    /// The other directories that it may write to. One that doesn't exist has no effect.
+    /// The other directories that it may write to.
     pub(crate) writable: Vec<PathBuf>,
     /// The variables of the learner's shell that it doesn't inherit.
     pub(crate) hidden_variables: Vec<OsString>,

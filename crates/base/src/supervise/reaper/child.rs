@@ -28,7 +28,7 @@ pub(super) fn spawn(plan: &ReaperArgs) -> io::Result<Pid> {
 
             let mut command = policy.command(&plan.program);
             if writes_only && let Some(dir) = &plan.scratch {
-                scratch::set_for_java(&mut command, dir);
+                scratch::redirect_other_files(&mut command, dir);
             }
             command
         }
