@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use crate::{course_files, files, root};
+use crate::{FINISHED_PROJECTS, course_files, files, root};
 
 /// The programs that a learner might give a server's credentials.
 const PROGRAMS: &str = "curl docker env etcdctl kubectl pg_basebackup pg_dump pg_restore pgbench \
@@ -70,7 +70,7 @@ fn is_in(list: &str, word: &str) -> bool {
 /// Returns the pages and the source files that can show a command. A simulator runs none.
 fn paths() -> BTreeSet<String> {
     let mut paths = course_files();
-    for dir in ["docs", "kit", "crates", "src"] {
+    for dir in ["docs", "kit", "crates", "src", FINISHED_PROJECTS] {
         files(dir, &mut paths);
     }
     paths.insert("README.md".into());

@@ -26,7 +26,10 @@ pub fn sync_with_git(workspace: &Workspace, course: &Course, store: &mut Store) 
         log::warn!("syncing with Git failed: {error:#}");
     }
 
-    let error = error.filter(|_| !workspace.is_read_only());
+    if error.is_some() && workspace.is_read_only() {
+        return Synced { notes, error: None };
+    }
+
     let consequence = "Git may not carry all of your saved code until a later command succeeds";
     Synced {
         notes,

@@ -59,9 +59,11 @@ pub(super) fn last_pass(target: &Target<'_>, path: &str, all_files: &[Found]) ->
     let folder = snapshots_dir(target, path)?;
 
     let mut snapshots = unpack(all_files, &state, &folder);
-    for Found { path, bytes } in under(all_files, &format!("{state}{folder}")) {
-        let (path, bytes) = (path.clone(), bytes.clone());
-        snapshots.push(Found { path, bytes });
+    for found in under(all_files, &format!("{state}{folder}")) {
+        snapshots.push(Found {
+            path: found.path.clone(),
+            bytes: found.bytes.clone(),
+        });
     }
     snapshots.sort_by(|one, two| one.path.cmp(&two.path));
     let dir = best_snapshot(&snapshots)?;

@@ -3,16 +3,36 @@
 use std::collections::HashMap;
 
 use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
 
 use crate::history::Line;
+
+/// Follows the times of the history's lines.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Clock {
+    last_time: Option<Timestamp>,
+    /// The first time after each occasion on which the clock was set back.
+    pub(crate) setbacks: Vec<Timestamp>,
+}
+
+impl Clock {
+    /// Takes the lines in the order in which they are replayed.
+    pub(crate) fn add(&mut self, line: &Line<'_>) {
+        let Some(time) = line.entry.time() else {
+            return;
+        };
+        if self.last_time.is_some_and(|last| time < last) {
+            self.setbacks.push(time);
+        }
+        self.last_time = Some(time);
+    }
+}
 
 /// Divides the history into periods in which the clock only moves forward. Within one, times can be
 /// compared.
 #[derive(Default)]
 pub struct ClockPeriods {
-    /// When each period after the first began.
-    beginnings: Vec<Timestamp>,
-    last_time: Option<Timestamp>,
+    clock: Clock,
     /// The period in which each snapshot was first logged, by its name.
     snapshots: HashMap<String, usize>,
     /// The period in which code last passed, by its hash.
@@ -22,14 +42,9 @@ pub struct ClockPeriods {
 impl ClockPeriods {
     /// Takes the lines in the order in which they are replayed.
     pub(crate) fn add(&mut self, line: &Line<'_>) {
-        if let Some(time) = line.entry.time() {
-            if self.last_time.is_some_and(|last| time < last) {
-                self.beginnings.push(time);
-            }
-            self.last_time = Some(time);
-        }
+        self.clock.add(line);
 
-        let period = self.beginnings.len();
+        let period = self.clock.setbacks.len();
         if line.entry.passed() {
             self.passes.insert(line.entry.hash.to_string(), period);
         }
@@ -43,10 +58,7 @@ impl ClockPeriods {
     pub fn period_of(&self, name: &str, hash: &str, at: Timestamp) -> usize {
         let logged = self.snapshots.get(name).or_else(|| self.passes.get(hash));
         logged.copied().unwrap_or_else(|| {
-            let last = self
-                .beginnings
-                .iter()
-                .rposition(|beginning| *beginning <= at);
+            let last = self.clock.setbacks.iter().rposition(|time| *time <= at);
             last.map_or(0, |index| index + 1)
         })
     }

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
+use super::clock::Clock;
 use super::undo_log::{self, LastWork};
 use crate::file_io::disk::Disk;
 use crate::history::record::{Details, Record};
@@ -20,6 +21,7 @@ pub(crate) struct RecordIndex {
     /// The records of snapshots, by the directory that the snapshot is in.
     snapshots: BTreeMap<String, Vec<Place>>,
     pub(crate) last_work: LastWork,
+    pub(crate) clock: Clock,
 }
 
 /// Where a record is.
@@ -37,6 +39,7 @@ impl RecordIndex {
     pub(crate) fn add(&mut self, line: &Line<'_>, names: &Names) {
         self.line_count += 1;
         let position = self.line_count;
+        self.clock.add(line);
 
         let details = match line.sole_link() {
             Some(_) => None,

@@ -355,9 +355,14 @@ impl Store {
     ///
     /// # Errors
     /// Fails if the history is unreadable.
-    pub fn clock_periods(&self) -> Result<ClockPeriods, StateError> {
+    pub fn clock_periods(&self, names: &Names) -> Result<ClockPeriods, StateError> {
         let mut periods = ClockPeriods::default();
-        self.replay_lines(|line| periods.add(line))?;
+
+        // The index is cached, so most histories don't have to be read.
+        let (index, _) = self.look_up(names, &|_| Vec::new())?;
+        if !index.clock.setbacks.is_empty() {
+            self.replay_lines(|line| periods.add(line))?;
+        }
         Ok(periods)
     }
 

@@ -107,7 +107,7 @@ pub(super) fn earlier_code(
         }
     }
 
-    let periods = store.clock_periods()?;
+    let periods = store.clock_periods(&current_names(copy.course))?;
     candidates.sort_by_cached_key(|code| {
         let Snapshot { path, hash, at, .. } = &code.snapshot;
         let period = periods.period_of(&store.snapshot_name(path), hash, *at);

@@ -11,7 +11,8 @@ use backlings_base::logging::LogError;
 use backlings_course::{ContentHash, Course, File};
 use backlings_judge::ProjectTree;
 use backlings_judge::gitignore::parents;
-use backlings_progress::{Names, Store};
+use backlings_progress::Store;
+use backlings_study::current_names;
 use serde::{Deserialize, Serialize};
 
 use super::copies::{ATTEMPTS, Copies, Original, STARTS, is_start};
@@ -294,7 +295,9 @@ impl Reconciler<'_> {
 
     fn is_logged(&self, dir: &Path) -> bool {
         let dirs = self.logged_snapshots.get_or_init(|| {
-            let log = self.store.snapshot_log(&Names::default(), &|_| true);
+            let log = self
+                .store
+                .snapshot_log(&current_names(self.course), &|_| true);
             let log = log.log_error("reading the history").unwrap_or_default();
             log.paths().map(PathBuf::from).collect()
         });

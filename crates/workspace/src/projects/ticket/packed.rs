@@ -66,7 +66,10 @@ impl Work {
     }
 
     fn hash(&self) -> Option<String> {
-        let json = serde_json::to_vec(self).ok().filter(|_| !self.is_empty())?;
+        if self.is_empty() {
+            return None;
+        }
+        let json = serde_json::to_vec(self).ok()?;
         Some(ContentHash::of([("", json.as_slice())]).to_string())
     }
 
@@ -136,7 +139,8 @@ impl PackedTicket<'_> {
             return Ok(());
         }
 
-        let mut state = self.read_state().filter(|_| is_here).unwrap_or_default();
+        let known = if is_here { self.read_state() } else { None };
+        let mut state = known.unwrap_or_default();
         if is_here && state.stamp != Some(self.stamp()) {
             let _lock = self.ticket.workspace.state_dir().lock()?;
             // Another process may have got here first.
