@@ -9,6 +9,8 @@ use std::process::Command;
 pub enum Feature {
     Landlock,
     Namespaces,
+    /// Room for another namespace under a limit such as `user.max_user_namespaces`.
+    NamespaceQuota,
 }
 
 /// Installs a seccomp filter that makes the feature's first system call fail, as a container does.
@@ -16,6 +18,7 @@ pub fn without(feature: Feature, command: &mut Command) -> &mut Command {
     let (system_call, errno) = match feature {
         Feature::Landlock => (libc::SYS_landlock_create_ruleset, libc::ENOSYS),
         Feature::Namespaces => (libc::SYS_unshare, libc::EPERM),
+        Feature::NamespaceQuota => (libc::SYS_unshare, libc::ENOSPC),
     };
     let instruction = |code: u32, skip_if_false, k| libc::sock_filter {
         code: code as u16,

@@ -93,6 +93,7 @@ fn either_landlock_or_a_namespace_protects_other_files() {
     let scripted = Scripted::new(CARELESS);
     for (missing, remaining) in [
         (Feature::Namespaces, Protection::Files),
+        (Feature::NamespaceQuota, Protection::Files),
         (Feature::Landlock, Protection::Mounts),
     ] {
         if skip_without(&[remaining]) {

@@ -86,8 +86,8 @@ pub struct Session {
 
 /// What to run.
 enum Server {
-    Exercise(ServerBuild, ServerTest),
-    Project(Service),
+    Exercise(Box<ServerBuild>, ServerTest),
+    Project(Box<Service>),
 }
 
 /// What runs next to the server, if its exercise has it.
@@ -458,7 +458,7 @@ impl Session {
             let outcome = project::build_project(&request.reporting(on_step), stage).ok()?;
             line.clear();
             let service = self.built_or_report(outcome)?;
-            return Some(Server::Project(service));
+            return Some(Server::Project(Box::new(service)));
         }
 
         let outcome = server::build(&request.reporting(on_step)).ok()?;
@@ -466,7 +466,7 @@ impl Session {
         let build = self.built_or_report(outcome)?;
 
         match self.server_test(exercise, sources) {
-            Ok(test) => Some(Server::Exercise(build, test)),
+            Ok(test) => Some(Server::Exercise(Box::new(build), test)),
             Err(error) => {
                 output::error(&error);
                 None
@@ -536,13 +536,13 @@ impl Session {
         let is_project = matches!(server, Server::Project(_));
         let termination = match server {
             Server::Exercise(build, test) => {
-                run_server_test(judge, exercise, build, &test, port, stop, &mut print)
+                run_server_test(judge, exercise, *build, &test, port, stop, &mut print)
             }
             Server::Project(service) => run_service(
                 judge,
                 &self.course,
                 exercise,
-                service,
+                *service,
                 port,
                 stop,
                 &mut print,

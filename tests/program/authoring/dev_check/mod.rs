@@ -100,7 +100,10 @@ fn slow_a_valid_course_passes_and_is_judged_again_only_after_an_edit() {
 #[ignore = "slow tier"]
 fn slow_repeat_reruns_only_the_solution_and_detects_flaky_tests() {
     let course = Course::new(&[("one", exercise("one"))]);
-    let runs = course.path("runs");
+    // On Linux, this is the only place where a test can leave a file for the next run.
+    let shared = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir());
+    let shared = shared.unwrap();
+    let runs = shared.path().join("runs");
     // This test fails on its 25th run.
     let count = format!(
         "    let path = {runs:?};\n    let runs = std::fs::read(path).map_or(0, |seen| seen.len()) + 1;\n    std::fs::write(path, vec![b'.'; runs]).unwrap();\n    assert_ne!(runs, 25, \"the run that fails\");\n"

@@ -4,6 +4,7 @@
 //! namespace but not configuring it, and root can't enter other users' directories from a user namespace.
 
 use std::collections::BTreeMap;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock};
 use std::time::Duration;
@@ -16,6 +17,7 @@ use crate::sync::lock;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
+const WRITE: &str = r#"echo >"$1/file""#;
 /// Succeeds if the first directory is writable, the second isn't, and the third can be entered.
 const WRITE_TO_BOTH: &str = r#"echo >"$1/file" && ! (echo >"$2/file") && cd "$3""#;
 
@@ -57,7 +59,7 @@ fn try_landlock(scratch: &Path) -> Option<bool> {
         let dir = tempfile::tempdir_in(scratch)?;
         fs::create_dir_all(dir.path().join("own/from"))?;
         fs::write(dir.path().join("own/from/file"), "")?;
-        std::io::Result::Ok(dir)
+        io::Result::Ok(dir)
     };
     let dir = prepare().log_error("preparing to try Landlock")?;
     let own = dir.path().join("own");
@@ -103,7 +105,7 @@ impl Supervisor {
                     },
                     own_mounts: protection == Protection::Mounts,
                 };
-                self.succeeds(policy, "exit 0", &[]).unwrap_or(false)
+                self.succeeds(Some(policy), "exit 0", &[]).unwrap_or(false)
             }
         }
     }
@@ -137,7 +139,7 @@ impl Supervisor {
             ..Sandbox::default()
         });
 
-        let result = self.succeeds(policy, r#"echo >"$1/file""#, &[dir.path()]);
+        let result = self.succeeds(Some(policy), WRITE, &[dir.path()]);
         Ok(result.unwrap_or(false))
     }
 
@@ -168,24 +170,24 @@ impl Supervisor {
                 },
                 own_mounts,
             };
-            match self.succeeds(policy.clone(), WRITE_TO_BOTH, &paths) {
-                Ok(true) => return Ok(Some(policy)),
-                Err(error @ SuperviseError::Exhausted { .. }) => return Err(error),
-                // A job doesn't start if its policy can't be set up.
-                Ok(false) | Err(_) => {}
+            // A job doesn't start if its policy can't be set up.
+            if let Ok(true) = self.succeeds(Some(policy.clone()), WRITE_TO_BOTH, &paths) {
+                return Ok(Some(policy));
             }
         }
 
-        // The script also fails if there is no room for its file.
-        std::fs::write(own.path().join("file"), "\n")
-            .map_err(|error| SuperviseError::no_scratch(&place.scratch, error))?;
-        Ok(None)
+        // If the script fails without a policy too, as on a full disk, the sandbox isn't the problem.
+        if self.succeeds(None, WRITE, &paths)? {
+            return Ok(None);
+        }
+        let error = io::Error::other("a script can't write there");
+        Err(SuperviseError::no_scratch(&place.scratch, error))
     }
 
     /// Returns whether a shell script exits with 0 under `policy`.
     fn succeeds(
         &self,
-        policy: Policy,
+        policy: Option<Policy>,
         script: &str,
         paths: &[&Path],
     ) -> Result<bool, SuperviseError> {
@@ -200,7 +202,10 @@ impl Supervisor {
             limits: Limits::timeout(TIMEOUT),
         };
 
-        let supervisor = Self::new(&self.reaper).with_policy(policy);
+        let supervisor = Self {
+            policy,
+            ..Self::new(&self.reaper)
+        };
         let outcome = supervisor.run(&job, &Cancel::new(), &mut |_, _| {})?;
         Ok(outcome.termination == Termination::Exited(ExitKind::Code(0)))
     }
