@@ -263,7 +263,8 @@ fn judge(
 
     // The later parts' failures wouldn't be shown, and a stage's tests may take long to fail.
     let is_text = options.format.format == Format::Text;
-    if is_text && !options.all && exercise.is_stage() {
+    if is_text && !options.shows_everything() && exercise.edits_project() {
+        plan.is_scheduled = true;
         plan.open_part =
             answers::current_part(context.working_copy(exercise), context.store.progress());
     }

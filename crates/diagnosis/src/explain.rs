@@ -16,7 +16,7 @@ use crate::project::Project;
 use crate::remedy::Advisor;
 use crate::{file_notes, learner_line, limits, traces};
 
-/// Calls [`Judge::judge`], and [explains](explain) its verdict and the failures that it reports on the way.
+/// Calls [`Judge::judge`], and [explains](explain) its verdict and the failures and waits that it reports on the way.
 pub fn judge_and_explain(
     judge: &Judge,
     course: &Course,
@@ -27,8 +27,16 @@ pub fn judge_and_explain(
 ) -> Result<Verdict, Cancelled> {
     let request = judge.request(course, exercise, sources, cancel);
     let mut verdict = judge.judge(course, exercise, sources, cancel, &mut |mut step| {
-        if let JudgeStep::Failed(failure) = &mut step {
-            explain_failure(&request, Project::of(&request).as_ref(), failure);
+        match &mut step {
+            JudgeStep::Failed(failure) => {
+                explain_failure(&request, Project::of(&request).as_ref(), failure);
+            }
+            JudgeStep::TestWaiting(Some(wait)) => {
+                if let Some(project) = Project::of(&request) {
+                    traces::service::interpret_wait(wait, &project);
+                }
+            }
+            _ => {}
         }
         on(step);
     })?;

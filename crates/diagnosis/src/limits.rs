@@ -4,11 +4,11 @@ use backlings_base::text;
 use backlings_course::Exercise;
 use backlings_judge::markers::CONTEXT_LINE;
 use backlings_judge::{
-    Failure, Frame, Hang, HangState, Prints, Request, Trace, TraceKind, Verdict,
+    CpuUse, Failure, Frame, Hang, HangState, Prints, Request, Trace, TraceKind, Verdict,
 };
 
 use crate::traces::exercise::{self, STOPPED_IN_LOOP};
-use crate::traces::{CpuUse, without_stacks};
+use crate::traces::without_stacks;
 
 /// Adds what the rerun found to the verdict. Returns the remedy if the rerun proved what the cause is.
 pub(crate) fn explain(request: &Request<'_>, verdict: &mut Verdict) -> Option<String> {

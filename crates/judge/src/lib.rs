@@ -58,6 +58,7 @@ pub use verdict::location::Location;
 pub use verdict::sections::{Section, SectionKind};
 pub use verdict::sources::Sources;
 pub use verdict::step::{Dependent, JudgeStep};
+pub use verdict::wait::{CpuUse, Wait};
 pub use verdict::{
     Diagnostic, EnvironmentError, Failure, Level, TestOutput, TimeLimit, Verdict, VerdictKind,
     hashing, markers,

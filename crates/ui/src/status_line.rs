@@ -9,6 +9,11 @@ use std::time::{Duration, Instant};
 use backlings_judge::{Dependent, JudgeStep};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
+use crate::{Style, output, verdict};
+
+/// The verdict repeats the first failure in full.
+const FINDING_ROWS: usize = 6;
+
 /// A spinner on stderr, hidden if stderr is not a terminal.
 pub struct StepLine {
     bar: ProgressBar,
@@ -17,6 +22,8 @@ pub struct StepLine {
     /// The kind of step that was last printed, and when.
     last: Cell<Option<(Discriminant<JudgeStep>, Instant)>>,
     printed: RefCell<HashSet<String>>,
+    has_failure: Cell<bool>,
+    has_wait: Cell<bool>,
 }
 
 impl StepLine {
@@ -34,6 +41,8 @@ impl StepLine {
             announces_steps: false,
             last: Cell::default(),
             printed: RefCell::default(),
+            has_failure: Cell::default(),
+            has_wait: Cell::default(),
         }
     }
 
@@ -50,8 +59,38 @@ impl StepLine {
     }
 
     pub fn show(&self, step: &JudgeStep) {
-        self.announce(step);
-        self.show_text(describe(step));
+        if self.announces_steps {
+            self.print_findings(step);
+        }
+        if !step.is_finding() {
+            self.announce(step);
+            self.show_text(describe(step));
+        }
+    }
+
+    /// Prints a run's first failure, and before that a part's pass or the evidence of a wait.
+    fn print_findings(&self, step: &JudgeStep) {
+        if self.has_failure.get() {
+            return;
+        }
+
+        let style = &Style::stderr();
+        let width = output::columns().unwrap_or(usize::MAX);
+        let lines = match step {
+            JudgeStep::Failed(failure) => {
+                self.has_failure.set(true);
+                verdict::failure(failure, width, Some(FINDING_ROWS), style)
+            }
+            JudgeStep::TestWaiting(Some(wait)) if !self.has_wait.replace(true) => {
+                verdict::wait(wait, wait.remaining, width, None, style)
+            }
+            JudgeStep::OpenPartPassed(number) => vec![verdict::part_tests_passed(*number, style)],
+            _ => return,
+        };
+
+        // The run goes on even if nobody is reading its progress.
+        let print = || writeln!(io::stderr(), "{}", lines.join("\n"));
+        let _ = self.bar.suspend(print);
     }
 
     /// Prints the step's line if the spinner is hidden.
@@ -85,7 +124,8 @@ impl StepLine {
             .is_none_or(|(last, at)| last != kind || now - at >= Self::INTERVAL);
 
         let line = match step {
-            JudgeStep::Failed(_) | JudgeStep::PartPassed(_) => return None,
+            JudgeStep::PartPassed(_) => return None,
+            _ if step.is_finding() => return None,
             JudgeStep::Dependencies { of, .. } if self.announces_builds => building(of),
             _ if self.announces_steps => describe(step),
             _ => return None,
@@ -135,11 +175,13 @@ pub fn describe(step: &JudgeStep) -> String {
         JudgeStep::Testing { done, total } => format!("testing: {done} of {total}"),
         JudgeStep::Running(command) => format!("running {command}"),
         JudgeStep::Regressions { done, total, .. } => {
-            format!("its own tests passed; running the regression tests: {done} of {total} stages")
+            format!("its own tests passed; running the regression tests: {done} of {total}")
         }
         JudgeStep::Soak { .. } => "running the random tests for longer".into(),
         JudgeStep::PartPassed(_) => "testing the next part".into(),
-        JudgeStep::Failed(_) => "testing: a test failed".into(),
+        JudgeStep::Failed(_) | JudgeStep::TestWaiting(_) | JudgeStep::OpenPartPassed(_) => {
+            "testing".into()
+        }
     }
 }
 

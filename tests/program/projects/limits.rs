@@ -81,7 +81,7 @@ fn a_build_may_print_a_lot_but_has_to_stop() {
 /// On one core, the earlier stages are tested one at a time.
 #[cfg(target_os = "linux")]
 #[test]
-fn regression_tests_start_with_the_stage_that_failed_last_time() {
+fn regression_tests_start_with_the_last_failure_and_end_with_the_first() {
     // SAFETY: an all-zero set is valid, and the call only affects this thread and its children.
     unsafe {
         let mut cores: libc::cpu_set_t = std::mem::zeroed();
@@ -95,7 +95,7 @@ fn regression_tests_start_with_the_stage_that_failed_last_time() {
         &project.own("main.sh"),
         &super::fixture::script("two three").replace("echo", &logging),
     );
-    for expected in ["three\ntwo\none\n", "three\none\ntwo\n"] {
+    for expected in ["three\ntwo\none\n", "three\none\n"] {
         write(&log, "");
         project.fail(1, &["run", "three"]);
         assert_eq!(fs::read_to_string(&log).unwrap(), expected);

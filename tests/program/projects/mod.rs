@@ -31,6 +31,7 @@ mod part_commits;
 mod part_order;
 mod released;
 mod released_go;
+mod scheduling;
 mod servers;
 mod serving;
 mod several;

@@ -67,7 +67,7 @@ fn later_parts_wait_for_the_open_one_and_a_complete_answer_runs_them_once() {
 
     let (output, runs) = run(&project, "north east south west", 0);
     assert_has(&output, "Look west.");
-    assert_eq!(runs, [2, 1, 1, 1]);
+    assert_eq!(runs, [1, 1, 1, 1]);
 }
 
 #[test]

@@ -76,7 +76,7 @@ pub use error::SuperviseError;
 pub use job::{Job, Limits};
 pub use launch::{Launch, User};
 pub use outcome::{ExitKind, LimitExceeded, Outcome, Stream, Termination};
-pub use pool::{cores, run_parallel};
+pub use pool::{cores, has_spare_capacity, run_parallel};
 pub use probe::{is_timeout, probe, probe_with_input};
 pub use sandbox::{Place, Protection, Sandbox, confines_code, consent};
 pub use scratch::{prepare_system_temp_dir, remove as remove_dir};

@@ -1,4 +1,4 @@
-//! Processes a list of items on a fixed number of worker threads.
+//! Shares the machine's cores: counts them, and processes a list of items on worker threads.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
@@ -6,6 +6,23 @@ use std::sync::mpsc;
 /// Returns the number of cores available to this process.
 pub fn cores() -> usize {
     std::thread::available_parallelism().map_or(2, usize::from)
+}
+
+/// Returns whether the machine has an idle core right now, and `memory` bytes to spare. Only Linux
+/// can tell.
+#[cfg(target_os = "linux")]
+pub fn has_spare_capacity(memory: u64) -> bool {
+    use super::procfs::{available_memory, runnable_threads};
+
+    // The calling thread is one of them.
+    let has_idle_core = runnable_threads().is_some_and(|it| (1..=cores()).contains(&it));
+    has_idle_core && available_memory().is_some_and(|it| it >= memory)
+}
+
+/// Always returns `false`, because only Linux can tell.
+#[cfg(not(target_os = "linux"))]
+pub fn has_spare_capacity(_memory: u64) -> bool {
+    false
 }
 
 /// Runs `work` on each item, using up to `workers` threads. As each result arrives, `on` is called

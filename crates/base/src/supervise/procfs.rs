@@ -106,6 +106,14 @@ pub(crate) fn available_memory() -> Option<u64> {
     Some(kilobytes(&text, &["MemAvailable:"]) << 10)
 }
 
+/// Returns how many threads on the whole machine are running or ready to run.
+pub(crate) fn runnable_threads() -> Option<usize> {
+    // The fourth field is `RUNNABLE/ALL`.
+    let text = fs::read_to_string("/proc/loadavg").ok()?;
+    let (runnable, _) = text.split_whitespace().nth(3)?.split_once('/')?;
+    runnable.parse().ok()
+}
+
 /// Sums the named fields in a list of `Name:   123 kB` lines.
 fn kilobytes(list: &str, names: &[&str]) -> u64 {
     let field_value = |line: &str| {

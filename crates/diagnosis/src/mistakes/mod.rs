@@ -100,7 +100,11 @@ fn recognize_in_part(signatures: &ExpectedFailures, verdict: &Verdict) -> Option
     if seen.messages.iter().all(is_like_stub) {
         return None;
     }
-    recognize_stopped(signatures, &seen, &verdict.passed).map(str::to_string)
+
+    // The earlier parts may not have run. They most likely still pass, but the mistake may break them too.
+    recognize_stopped(signatures, &seen, &verdict.presumed_passing())
+        .or_else(|| recognize_stopped(signatures, &seen, &verdict.passed))
+        .map(str::to_string)
 }
 
 /// Recognizes a mistake from the first failure alone, because named queries are independent.

@@ -2,20 +2,13 @@
 //!
 //! A healthy service also has threads that wait, such as its accept loop and its timers.
 
-use backlings_judge::{Trace, TraceKind};
+use backlings_judge::{CpuUse, Trace, TraceKind};
 
 use super::learner_code::{SourceLine, parse};
 
 /// The most stacks that are read from one dump.
 pub(super) const MAX_STACKS: usize = 256;
 const MAX_SUMMARY_FRAMES: usize = 5;
-
-/// Whether a service was using the CPU when the test gave up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum CpuUse {
-    Busy,
-    Idle,
-}
 
 /// What a thread is doing, from the least suspect to the most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

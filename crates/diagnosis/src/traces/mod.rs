@@ -18,9 +18,9 @@ mod structured;
 #[cfg(test)]
 mod tests;
 
-use backlings_judge::Trace;
+use backlings_judge::{CpuUse, Trace};
 
-pub(crate) use hang::{CpuUse, without_stacks};
+pub(crate) use hang::without_stacks;
 use learner_code::LearnerCode;
 
 /// How much is read at each end of the output.

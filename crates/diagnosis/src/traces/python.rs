@@ -1,7 +1,9 @@
 //! Parses Python's tracebacks and warnings, and the stacks that the judge's `sitecustomize.py` prints.
 
 use super::error::Reported;
-use super::hang::{Activity, CpuUse, MAX_STACKS, Role, Stack};
+use backlings_judge::CpuUse;
+
+use super::hang::{Activity, MAX_STACKS, Role, Stack};
 use super::learner_code::{LearnerCode, SourceLine, parse};
 
 const TRACEBACK_HEADING: &str = "Traceback (most recent call last):";

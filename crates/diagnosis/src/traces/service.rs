@@ -3,9 +3,9 @@
 use std::collections::HashSet;
 
 use backlings_judge::markers;
-use backlings_judge::{Failure, Section, SectionKind, Trace};
+use backlings_judge::{CpuUse, Failure, Section, SectionKind, Trace, Wait};
 
-use super::{CpuUse, LearnerCode, Output, without_stacks};
+use super::{LearnerCode, Output, without_stacks};
 use crate::project::Project;
 
 /// How much of a log the details keep, once the error has been found.
@@ -51,6 +51,15 @@ pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
 
     failure.details = details;
     failure.trace = trace.map(Box::new);
+}
+
+/// Fills in where the service is while a test waits for it.
+pub(crate) fn interpret_wait(wait: &mut Wait, project: &Project<'_>) {
+    let (Some(cpu), Some(stacks)) = (wait.cpu_use, wait.stacks.take()) else {
+        return;
+    };
+    let code = LearnerCode::new(&project.dir, &project.shown_dir, project.files);
+    wait.trace = Output::new(&stacks, &code).hang(cpu);
 }
 
 struct Report<'a> {

@@ -6,7 +6,7 @@ use std::path::Path;
 use backlings_course::File;
 use backlings_judge::Trace;
 
-use super::{CpuUse, LearnerCode, Output};
+use super::{LearnerCode, Output};
 
 fn sample(name: &str) -> String {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/traces/samples");
@@ -72,7 +72,7 @@ fn another_threads_output_does_not_end_a_traceback() {
 
 #[test]
 fn finds_the_line_that_waits_or_loops() {
-    use CpuUse::{Busy, Idle};
+    use backlings_judge::CpuUse::{Busy, Idle};
 
     for (name, cpu, summary, code) in [
         ("python_lock", Idle, "a lock", "with lock:"),

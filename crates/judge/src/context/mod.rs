@@ -3,6 +3,7 @@
 
 pub(crate) mod confinement;
 pub(crate) mod foreground;
+pub(crate) mod gates;
 pub(crate) mod judge;
 pub(crate) mod plan;
 pub(crate) mod reproduction;

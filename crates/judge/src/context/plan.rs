@@ -35,8 +35,11 @@ pub struct TestPlan {
     pub first: Vec<String>,
     /// The part that the learner is working on. If set, the run ends with the first part that fails.
     pub open_part: Option<usize>,
-    /// How many parts the learner has passed. This doesn't affect the run, but the verdict repeats it.
+    /// How many parts the learner has passed.
     pub parts_passed_before: usize,
+    /// Whether a project's tests run in the order that matters to the learner, and end with the first part
+    /// or earlier stage that fails. Other exercises ignore this.
+    pub is_scheduled: bool,
     /// Whether to collect the output of passing tests.
     pub show_output: bool,
     pub stage_scope: StageScope,
@@ -49,6 +52,7 @@ pub(crate) static COMPLETE: TestPlan = TestPlan {
     first: Vec::new(),
     open_part: None,
     parts_passed_before: 0,
+    is_scheduled: false,
     show_output: false,
     stage_scope: StageScope::All,
 };
@@ -70,7 +74,7 @@ impl TestPlan {
 
     /// Returns the tests that are worth starting first in the run after `previous`.
     pub fn failed_first(previous: &Verdict) -> Vec<String> {
-        // Two processes can't share a stage's servers.
+        // The judge itself remembers a project's failures.
         if previous.of_project {
             return Vec::new();
         }

@@ -17,6 +17,7 @@ use super::adapt::adapt;
 use super::prefix::PREFIX_VARIABLE;
 use super::program::{self, VERSION};
 use super::{can_be_prebuilt, module_of};
+use crate::context::gates;
 use crate::toolchains::rust::artifacts::Artifacts;
 use crate::{Judge, Sources, cleanup};
 
@@ -141,7 +142,10 @@ fn write_module(
     module: &str,
     root: &Path,
 ) -> anyhow::Result<()> {
-    for file in files {
+    let mut gated_files = files.to_vec();
+    gates::add_to(exercise, &mut gated_files);
+
+    for file in &gated_files {
         let path = root.join(exercise.dir()).join(&file.name);
         if is_code(exercise, file, files) {
             let source = file.text();

@@ -20,6 +20,7 @@ use backlings_base::encoding::decode;
 use backlings_course::{Course, CourseError, Exercise, ExerciseKind, File, Runner};
 
 use crate::cache::fingerprint;
+use crate::context::gates::Scheduling;
 use crate::{
     Access, Diagnostic, EnvironmentError, Judge, Level, Location, Overrides, Verdict, set_env,
 };
@@ -88,6 +89,7 @@ pub(crate) fn find(course: &Course, exercise: &Exercise) -> Option<Executable> {
         path: program.path.clone(),
         env: vec![(PREFIX_VARIABLE.into(), Some(format!("{module}::").into()))],
         access: Access::default(),
+        scheduling: None,
     })
 }
 
@@ -112,6 +114,7 @@ pub(crate) struct Executable {
     pub(crate) path: PathBuf,
     pub(crate) env: Overrides,
     pub(crate) access: Access,
+    pub(crate) scheduling: Option<Scheduling>,
 }
 
 impl Executable {
@@ -121,6 +124,7 @@ impl Executable {
             path,
             env: Vec::new(),
             access: Access::default(),
+            scheduling: None,
         }
     }
 

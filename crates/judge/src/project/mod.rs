@@ -37,9 +37,8 @@ use build::build_lock::BuildLock;
 use exercise::StageRequest;
 use selection::Selection;
 use service::{learner_tests, slow_start, triage};
-use testing::regressions::test_stages;
 use testing::stage_tests::test_service;
-use testing::{deferral, soak, ticket};
+use testing::{deferral, regressions, soak, ticket};
 
 /// Builds the project once and runs the stage's tests `times` times. The earlier stages' tests
 /// follow the first run, if it passes. If the result is `None`, `build_verdict` says why.
@@ -97,7 +96,6 @@ fn test_once(
     is_first_run: bool,
     verdict: &mut Verdict,
 ) -> Result<(), JudgeError> {
-    let course = request.course;
     let stage = &request.stage;
 
     let is_resumed = deferral::resume(request, verdict);
@@ -119,7 +117,7 @@ fn test_once(
         if defers {
             deferral::defer(request, service, verdict)?;
         } else {
-            test_stages(request, &stage.regression_stages(course), service, verdict)?;
+            regressions::test(request, service, verdict)?;
         }
     }
 

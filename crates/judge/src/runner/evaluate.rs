@@ -36,6 +36,7 @@ impl Verdict {
 
         self.run = results.wall;
         self.cpu = results.processor;
+        self.first_shown = results.first_shown.take();
         self.add_output(&mut results, exercise);
         let missing = self.add_test_results(&mut results, &selected, exercise);
 
@@ -207,7 +208,7 @@ pub(super) fn failure(
 }
 
 /// Returns the name in a verdict of the test that libtest calls `name`.
-fn short_name(name: &str, exercise: &Exercise) -> String {
+pub(super) fn short_name(name: &str, exercise: &Exercise) -> String {
     name.strip_prefix(exercise.test_prefix())
         .unwrap_or(name)
         .into()

@@ -5,8 +5,13 @@ mod announcements;
 mod evaluate;
 mod failed_first;
 pub(super) mod failure;
+mod kit_events;
+mod output;
+mod overlap;
 pub(crate) mod part_order;
 mod results;
+mod schedule;
+mod scheduled;
 pub(crate) mod with_servers;
 
 use std::collections::HashSet;
@@ -16,20 +21,21 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use backlings_base::supervise::{
-    Cancel, Cancelled, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination, cores,
+    Cancel, Cancelled, ExitKind, Job, Limits, Outcome, Stream, Supervisor, Termination,
 };
 use backlings_course::{Exercise, ExerciseLimits};
 
+use crate::context::gates::Scheduling;
 use crate::context::plan::{self, TestPlan};
 use crate::labs::{self, LabVariable};
 use crate::toolchains::rust::clean_env;
 use crate::toolchains::rust::libtest::report::TestResult;
 use crate::toolchains::rust::libtest::{self, Format, Reader};
 use crate::{EnvironmentError, JudgeError, JudgeStep, prebuilt, set_env};
-use announcements::Announcements;
 use failure::AbnormalExit;
+use output::Output;
 pub(crate) use results::Results;
-use results::{KEEP, Run, append_capped};
+use results::{KEEP, Run};
 
 /// A run is killed after this many bytes of output.
 const MAX_OUTPUT: u64 = 16 << 20;
@@ -38,10 +44,6 @@ pub(crate) const PRINTED_TOO_MUCH: &str =
     "The tests printed too much for all of their output to be shown.";
 /// The largest file that a test may write.
 const MAX_FILE_SIZE: u64 = 256 << 20;
-
-/// How many of a stage's tests may run at once. Each one can start several processes of the service,
-/// which would exceed the memory limit on a machine with many cores.
-const MAX_STAGE_THREADS: usize = 4;
 
 /// The environment variable that tells `kit/testing/seeded` which case to run.
 const SEED: &str = "SEEDED_CASE";
@@ -67,6 +69,8 @@ pub(super) struct TestRunner<'a> {
     /// The working directory for the tests. Defaults to the temporary directory.
     pub(super) data: Option<&'a Path>,
     pub(super) plan: &'a TestPlan,
+    /// If set, the judge decides when each test starts.
+    pub(super) scheduling: Option<&'a Scheduling>,
     pub(super) cancel: &'a Cancel,
     /// A child of `cancel` that ends the run early but keeps the results so far.
     pub(super) stop: &'a Cancel,
@@ -184,6 +188,15 @@ impl<'a> TestRunner<'a> {
         budget: &Budget,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<(Run, Vec<String>), JudgeError> {
+        if let Some(scheduling) = self.scheduling {
+            let expected = list_expected()?;
+            let run = match self.start_scheduled(scheduling, &expected, budget, on)? {
+                Some(run) => run,
+                None => self.start_planned(budget, on)?,
+            };
+            return Ok((run, expected));
+        }
+
         if !self.runs_learner_tests {
             let expected = list_expected()?;
             // Without a filter, libtest would run every test. An empty name matches no tests.
@@ -218,8 +231,9 @@ impl<'a> TestRunner<'a> {
             return self.start(&args, budget, on);
         }
 
-        // A lab's tests take turns with their server, which only works within a process.
-        if self.plan.first.is_empty() || self.exercise.lab_server().is_some() {
+        // Tests take turns with their servers, which only works within a process.
+        let has_servers = self.exercise.lab_server().is_some() || self.exercise.edits_project();
+        if self.plan.first.is_empty() || has_servers {
             return self.start(&[], budget, on);
         }
         self.start_failed_first(budget, on)
@@ -235,6 +249,7 @@ impl<'a> TestRunner<'a> {
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<(), JudgeError> {
         results.add_output_and_times(&run);
+        results.first_shown.clone_from(&run.first_shown);
         let abnormal_exit =
             failure::abnormal_exit(&run.outcome, run.report.finished, self.exercise);
         let Some(abnormal_exit) = abnormal_exit else {
@@ -399,35 +414,36 @@ impl<'a> TestRunner<'a> {
         budget: &Budget,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Run, JudgeError> {
+        let job = self.job(&self.with_output(args), budget);
+
+        let mut output = Output::new(self.format);
+        let mut reported_failures = HashSet::new();
+        let mut on_output = |stream: Stream, bytes: &[u8]| {
+            let saw_event = output.push(stream, bytes, on);
+            if saw_event {
+                let (done, total) = output.reader.progress();
+                on(JudgeStep::Testing { done, total });
+                if self.plan.interactive {
+                    self.report_failures(&output.reader, &mut reported_failures, on);
+                }
+            }
+        };
+        let outcome = prebuilt::run_tests(self.supervisor, &job, self.stop, &mut on_output)?;
+        self.finish(output, outcome)
+    }
+
+    /// Adds the option that collects the output of passing tests, if the plan asks for that.
+    fn with_output<'s>(&self, args: &[&'s str]) -> Vec<&'s str> {
         let mut args = args.to_vec();
         // The parser for the text format doesn't support this option.
         if self.plan.show_output && self.format == Format::Json {
             args.insert(0, "--show-output");
         }
-        let job = self.job(&args, budget);
+        args
+    }
 
-        let mut reader = Reader::new(self.format);
-        let mut stderr = Vec::new();
-        let mut announcements = Announcements::default();
-        let mut reported_failures = HashSet::new();
-        let mut on_output = |stream: Stream, bytes: &[u8]| {
-            if stream == Stream::Err {
-                append_capped(&mut stderr, bytes);
-                announcements.push(bytes, on);
-                return;
-            }
-
-            let saw_event = reader.push(bytes);
-            if saw_event {
-                let (done, total) = reader.progress();
-                on(JudgeStep::Testing { done, total });
-                if self.plan.interactive {
-                    self.report_failures(&reader, &mut reported_failures, on);
-                }
-            }
-        };
-        let outcome = prebuilt::run_tests(self.supervisor, &job, self.stop, &mut on_output)?;
-
+    /// Returns the run, unless it was canceled or the machine let it down.
+    fn finish(&self, output: Output, outcome: Outcome) -> Result<Run, JudgeError> {
         if self.cancel.is_cancelled() {
             return Err(JudgeError::Cancelled);
         }
@@ -435,13 +451,16 @@ impl<'a> TestRunner<'a> {
         {
             return Err(error.into());
         }
+        let (report, outages) = output.finish();
         if self.exercise.lab_server().is_some() {
-            announcements.outages.check()?;
+            outages.check()?;
         }
 
-        let mut report = reader.finish();
-        report.other.extend(announcements::remove_from(&stderr));
-        Ok(Run { report, outcome })
+        Ok(Run {
+            report,
+            outcome,
+            first_shown: None,
+        })
     }
 
     /// Reports the failures that aren't in `reported` yet, and stops the run if a test exceeded its
@@ -472,7 +491,7 @@ impl<'a> TestRunner<'a> {
         let backtrace = if self.backtrace { "1" } else { "0" };
         set_env(&mut env, "RUST_BACKTRACE", backtrace);
         if self.exercise.edits_project() {
-            let threads = cores().min(MAX_STAGE_THREADS);
+            let threads = overlap::working_tests();
             set_env(&mut env, "RUST_TEST_THREADS", threads.to_string());
         }
 
@@ -506,6 +525,7 @@ impl<'a> TestRunner<'a> {
             binary,
             backtrace: true,
             plan: &plan::COMPLETE,
+            scheduling: None,
             stop: self.cancel,
             ..*self
         }

@@ -1,10 +1,9 @@
 //! Runs the tests of a long exercise part by part, so that the open part's verdict never waits for the
 //! tests of a later one, which may only end by timing out.
 
-use std::cell::OnceCell;
 use std::ops::RangeInclusive;
 
-use crate::{Failure, JudgeError, JudgeStep, Request, TestFilter, Verdict, VerdictKind};
+use crate::{JudgeError, JudgeStep, Request, TestFilter, Verdict, VerdictKind};
 
 /// Runs the tests that a request's plan selects.
 type Test<'t> = dyn Fn(&Request<'_>, &mut Verdict) -> Result<(), JudgeError> + 't;
@@ -12,8 +11,9 @@ type Test<'t> = dyn Fn(&Request<'_>, &mut Verdict) -> Result<(), JudgeError> + '
 /// Fills in `verdict` by calling `test`.
 ///
 /// If the plan names a part, that one and the earlier ones are tested first, and then each later
-/// part by itself. The first part that fails provides the verdict. A pass always comes from one run of
-/// all tests, so that it has the same limits as in any other command.
+/// part by itself. The first part that fails provides the verdict. A puzzle's pass comes from one more run
+/// of all tests, so that it has the same limits as in any other command. A project's tests are too slow to
+/// run twice, and its limits are only a backstop.
 pub(crate) fn test_in_order(
     request: &Request<'_>,
     verdict: &mut Verdict,
@@ -35,18 +35,15 @@ pub(crate) fn test_in_order(
         .max()
         .unwrap_or(0);
 
-    let mut passed_tests = Vec::new();
-    let mut trial_failure = None;
-    // The last part is left to the run of all tests.
-    for part in open_part..last_part {
-        // A stage's tests are too slow to run twice, so first find out whether the answer is complete.
-        if part == open_part + 1 && request.exercise.is_stage() {
-            let mut result = verdict.clone();
-            trial_failure = test_until_failure(request, &mut result, test)?;
-            if trial_failure.is_none() && result.passed() {
-                *verdict = result;
-                return Ok(());
-            }
+    if open_part >= last_part {
+        return test(request, verdict);
+    }
+
+    let is_project = request.exercise.edits_project();
+    let mut so_far = verdict.clone();
+    for part in open_part..=last_part {
+        if part == last_part && !is_project {
+            return test(request, verdict);
         }
 
         let first_part = if part == open_part { 1 } else { part };
@@ -55,59 +52,31 @@ pub(crate) fn test_in_order(
 
         let mut result = verdict.clone();
         test(&request.with_judge(&judge), &mut result)?;
-        let has_passed = result.passed();
-        passed_tests.append(&mut result.passed);
-        result.passed = in_test_order(&passed_tests, &result.expected);
-
-        if !has_passed {
-            *verdict = result;
-            return Ok(());
+        so_far = with_earlier_results(result, so_far);
+        if !so_far.passed() || part == last_part {
+            break;
         }
 
         // The exercise as a whole hasn't passed yet.
-        result.kind = VerdictKind::TestsFailed;
-        request.report(JudgeStep::PartPassed(Box::new(result)));
+        so_far.kind = VerdictKind::TestsFailed;
+        request.report(JudgeStep::PartPassed(Box::new(so_far.clone())));
     }
 
-    test(request, verdict)?;
-
-    // Code with a race condition must not pass because it had a second chance.
-    if let Some(failure) = trial_failure
-        && verdict.passed()
-    {
-        verdict.kind = VerdictKind::TestsFailed;
-        verdict.passed.retain(|test| *test != failure.test);
-        verdict.failures.push(failure);
-    }
+    *verdict = so_far;
     Ok(())
 }
 
-/// Runs all tests, but stops at the first failure. That may belong to any part, so it is returned
-/// instead of being reported, and `verdict` is then incomplete.
-fn test_until_failure(
-    request: &Request<'_>,
-    verdict: &mut Verdict,
-    test: &Test<'_>,
-) -> Result<Option<Failure>, JudgeError> {
-    let first_failure = OnceCell::new();
-    let outcome = request.cancel.with_child(|stop| {
-        let mut trial = request.clone().reporting(|step| match step {
-            JudgeStep::Failed(failure) => {
-                first_failure.get_or_init(|| failure);
-                stop.cancel();
-            }
-            step => request.report(step),
-        });
-        trial.cancel = stop;
-        test(&trial, verdict)
-    });
+/// Adds what the runs of the earlier parts have found to a later part's result.
+fn with_earlier_results(mut result: Verdict, mut earlier: Verdict) -> Verdict {
+    earlier.passed.append(&mut result.passed);
+    result.passed = in_test_order(&earlier.passed, &result.expected);
 
-    match outcome {
-        Ok(()) => {}
-        Err(JudgeError::Cancelled) if !request.cancel.is_cancelled() => {}
-        Err(error) => return Err(error),
+    if result.of_project {
+        result.run += earlier.run;
+        result.cpu += earlier.cpu;
+        result.printed.splice(..0, earlier.printed);
     }
-    Ok(first_failure.into_inner())
+    result
 }
 
 /// Leaves out the tests of the other parts. The learner's own tests have no part, so they still run.

@@ -16,6 +16,8 @@ pub(super) const MAX_SIMULATOR_NOTES: usize = 8;
 pub(crate) struct Run {
     pub(crate) report: Report,
     pub(crate) outcome: Outcome,
+    /// The failure that a scheduled run has reported.
+    pub(crate) first_shown: Option<String>,
 }
 
 /// The combined results of running an exercise's tests.
@@ -27,6 +29,8 @@ pub(crate) struct Results {
     pub(crate) printed: Vec<(String, String)>,
     /// Whether the passing tests printed too much for their output to be collected.
     pub(crate) printed_too_much: bool,
+    /// The failure that a scheduled run has reported.
+    pub(crate) first_shown: Option<String>,
     /// Whether the run was stopped because a test exceeded its own deadline.
     pub(crate) stopped: bool,
     /// How the run ended abnormally, if it did, and in which test.

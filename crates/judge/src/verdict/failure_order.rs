@@ -35,6 +35,16 @@ impl Verdict {
                 self.vagueness(failure),
             )
         });
+
+        // The screen only changes under the learner's eyes for a better explanation.
+        let is_shown = |failure: &&Failure| self.first_shown.as_ref() == Some(&failure.test);
+        if let Some(shown) = failures.iter().position(is_shown) {
+            let best = self.role(failures[0]);
+            let is_replaced = best <= Role::Crash && best < self.role(failures[shown]);
+            if !is_replaced {
+                failures[..=shown].rotate_right(1);
+            }
+        }
         failures
     }
 
@@ -198,6 +208,23 @@ mod tests {
 
         verdict.passed.push("new".into());
         assert_eq!(verdict.first_failure().unwrap().test, "narrow");
+    }
+
+    #[test]
+    fn only_a_crash_or_a_wrong_port_replaces_the_failure_that_was_shown() {
+        let mut verdict = Verdict {
+            of_project: true,
+            first_shown: Some("shown".into()),
+            failures: vec![failure("basic", vec![1]), failure("shown", vec![2])],
+            ..Verdict::default()
+        };
+        assert_eq!(verdict.first_failure().unwrap().test, "shown");
+
+        verdict.failures[0].trace = Some(Box::new(located_error()));
+        assert_eq!(verdict.first_failure().unwrap().test, "basic");
+
+        verdict.failures[1].trace = Some(Box::new(located_error()));
+        assert_eq!(verdict.first_failure().unwrap().test, "shown");
     }
 
     #[test]

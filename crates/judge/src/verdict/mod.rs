@@ -12,6 +12,7 @@ pub(crate) mod parts;
 pub(crate) mod sections;
 pub(crate) mod sources;
 pub(crate) mod step;
+pub(crate) mod wait;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -51,6 +52,8 @@ pub struct Verdict {
     pub passed: Vec<String>,
     /// The tests that failed, in `tests.rs` order.
     pub failures: Vec<Failure>,
+    /// The failure that the learner saw while a project's other tests were still running.
+    pub first_shown: Option<String>,
     /// If set, only these tests ran, so the verdict doesn't show that the exercise is done.
     pub filter: Option<TestFilter>,
     /// Whether a stage's soak and regression tests were left for a later run.
@@ -168,6 +171,17 @@ impl VerdictKind {
         self.without_details().as_str()
     }
 
+    /// Returns the test that ended the run, if one did and it is known.
+    pub fn culprit(&self) -> Option<&String> {
+        match self {
+            Self::TimedOut { test, .. }
+            | Self::Crashed { test, .. }
+            | Self::OutOfMemory { test, .. }
+            | Self::TooMuchOutput { test } => test.as_ref(),
+            _ => None,
+        }
+    }
+
     pub fn without_details(&self) -> VerdictName {
         match self {
             Self::Passed => VerdictName::Passed,
@@ -190,6 +204,7 @@ impl Verdict {
         if self.passed() {
             self.kind = other.kind;
             self.output = other.output;
+            self.first_shown = other.first_shown;
         }
         self.expected.extend(other.expected);
         self.passed.extend(other.passed);
@@ -231,8 +246,8 @@ impl Verdict {
     /// Summarizes how the sources failed, for comparison with the expected failures of wrong
     /// answers.
     pub fn failure_summary(&self) -> ExpectedFailure {
-        let open = self.expected.iter();
-        let open = open.filter(|test| !self.passed.contains(test));
+        let passing = self.presumed_passing();
+        let open = self.expected.iter().filter(|test| !passing.contains(test));
         let text = self.failures.iter();
         let text = text.map(|failure| (failure.test.clone(), hashing::hash(&failure.message)));
         ExpectedFailure::new(self.kind.name(), open.cloned().collect())
@@ -251,6 +266,12 @@ impl Verdict {
     /// Returns whether the exercise passed or, with a filter, whether the selected tests did.
     pub fn passed(&self) -> bool {
         self.kind == VerdictKind::Passed
+    }
+
+    /// Returns how many tests have passed, apart from those of a project's earlier stages.
+    pub fn own_tests_passed(&self) -> usize {
+        let is_own = |test: &&String| !self.of_project || !test.contains("::");
+        self.passed.iter().filter(is_own).count()
     }
 
     /// Returns whether a stage has passed its own tests, but isn't done until the deferred ones pass.

@@ -38,8 +38,31 @@ impl Verdict {
             return None;
         }
 
-        let open = self.expected.iter().filter(|it| !self.passed.contains(it));
+        let open = self.expected.iter().filter(|it| !self.is_passing(it));
         open.filter_map(|test| self.part_of(test)).min()
+    }
+
+    /// Returns the tests that have passed, and those that only have no result because another part's
+    /// failure ended the run, although their own part has passed before.
+    pub fn presumed_passing(&self) -> Vec<String> {
+        let presumed = self.expected.iter().filter(|it| self.is_presumed(it));
+        self.passed.iter().chain(presumed).cloned().collect()
+    }
+
+    fn is_passing(&self, test: &String) -> bool {
+        self.passed.contains(test) || self.is_presumed(test)
+    }
+
+    fn is_presumed(&self, test: &String) -> bool {
+        if self.kind != VerdictKind::TestsFailed || self.passed.contains(test) {
+            return false;
+        }
+
+        let failed = self.failures.iter().filter_map(|it| self.part_of(&it.test));
+        match (self.part_of(test), failed.min()) {
+            (Some(part), Some(failed)) => part < failed && part <= self.parts_passed_before,
+            _ => false,
+        }
     }
 
     /// Returns the number of parts before the [failing](Self::failing_part) one.
@@ -47,21 +70,9 @@ impl Verdict {
         self.failing_part().map(|number| number - 1)
     }
 
-    /// Returns the number of the part that the verdict is about. That is the [failing](Self::failing_part)
-    /// one, unless it has passed before, and only didn't finish because a later test's timeout stopped the run.
-    pub fn reported_part(&self) -> Option<usize> {
-        let failing = self.failing_part()?;
-        if self.kind != VerdictKind::TestsFailed || failing > self.parts_passed_before {
-            return Some(failing);
-        }
-
-        let failed = self.failures.iter().filter_map(|it| self.part_of(&it.test));
-        Some(failed.min().unwrap_or(failing))
-    }
-
-    /// Returns the number of the [reported](Self::reported_part) part if it has passed before.
+    /// Returns the number of the [failing](Self::failing_part) part if it has passed before.
     pub fn broken_part(&self) -> Option<usize> {
-        self.reported_part()
+        self.failing_part()
             .filter(|&number| number <= self.parts_passed_before)
     }
 
@@ -121,8 +132,14 @@ mod tests {
             ..Verdict::default()
         };
 
-        assert_eq!(verdict.reported_part(), Some(2));
+        assert_eq!(verdict.failing_part(), Some(2));
         assert_eq!(verdict.broken_part(), None);
-        assert_eq!(verdict.passed_parts(), Some(0));
+        assert_eq!(verdict.presumed_passing(), ["a"]);
+
+        let first_attempt = Verdict {
+            parts_passed_before: 0,
+            ..verdict
+        };
+        assert_eq!(first_attempt.passed_parts(), Some(0));
     }
 }

@@ -2,6 +2,7 @@
 
 use backlings_course::LabServer;
 
+use super::wait::Wait;
 use super::{Failure, Verdict};
 
 /// The judge's current activity, for progress reporting.
@@ -40,9 +41,9 @@ pub enum JudgeStep {
     Regressions {
         /// The number of the stage's own tests.
         passed: usize,
-        /// The number of earlier stages that have been tested.
+        /// The number of the earlier stages' tests that have run.
         done: usize,
-        /// The number of earlier stages.
+        /// The number of the earlier stages' tests.
         total: usize,
     },
     /// A stage's own tests have passed, and some of them are running again, for longer.
@@ -52,9 +53,24 @@ pub enum JudgeStep {
     },
     /// A test failed while others may still be running. Only interactive runs report this.
     Failed(Failure),
+    /// The wait that matters most among a project's running tests, or `None` once no test is waiting.
+    TestWaiting(Option<Box<Wait>>),
+    /// The tests of a project's open part, which has this number, have passed. Those of the earlier parts
+    /// are still running.
+    OpenPartPassed(usize),
     /// The tests of a part and of the earlier ones have passed, and those of the next part are about
     /// to run. This is the verdict so far. Only a plan with an open part reports this.
     PartPassed(Box<Verdict>),
+}
+
+impl JudgeStep {
+    /// Returns whether this is news about the tests, which go on as before.
+    pub fn is_finding(&self) -> bool {
+        matches!(
+            self,
+            Self::Failed(_) | Self::TestWaiting(_) | Self::OpenPartPassed(_)
+        )
+    }
 }
 
 /// What needs the dependencies that are being built. A stage waits for both kinds in turn.

@@ -151,7 +151,7 @@ fn message_lines<'a>(message: &'a str, style: &'a Style) -> impl Iterator<Item =
 }
 
 /// Renders the exception, the panic or the hang behind a failure, unless its message has it already.
-fn error_rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
+pub(super) fn error_rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
     let Some(trace) = &failure.trace else {
         return Vec::new();
     };
@@ -198,7 +198,7 @@ pub(super) fn step_rows(step: &str, failures: &[&Failure], format: Format<'_>) -
 }
 
 /// Renders where a test failed. The code on that line shares the row if it fits.
-fn location(failure: &Failure, format: Format<'_>) -> Vec<Row> {
+pub(super) fn location(failure: &Failure, format: Format<'_>) -> Vec<Row> {
     let Some(location) = failure.learner_location() else {
         return Vec::new();
     };
@@ -242,6 +242,6 @@ fn is_in_tests(location: &Location) -> bool {
     file == "tests.rs" || file.starts_with("test_") || file.ends_with("_test.go")
 }
 
-fn plain(text: &str) -> String {
+pub(super) fn plain(text: &str) -> String {
     sanitize::one_line(text, &Style::plain())
 }

@@ -23,10 +23,16 @@ pub fn own_tests_passed(noun: &str, tests: usize, style: &Style) -> String {
     )
 }
 
+/// Renders the line for a part that has passed its own tests, while the earlier parts' tests run.
+pub fn part_tests_passed(number: usize, style: &Style) -> String {
+    let what = style.strong(Tone::Good, format!("Part {number} passes its tests"));
+    format!("{} {what}", style.sign(Mark::Passed))
+}
+
 /// Renders the outcome as one line, followed by a second line if there is advice.
 pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
     if verdict.is_provisional() {
-        return vec![own_tests_passed("stage", verdict.passed.len(), style)];
+        return vec![own_tests_passed("stage", verdict.own_tests_passed(), style)];
     }
 
     let usual_mark = match verdict.kind {

@@ -19,6 +19,7 @@ mod rows;
 mod snippet;
 mod table;
 mod timeouts;
+mod wait;
 mod wrapping;
 
 use backlings_judge::{Verdict, VerdictKind};
@@ -27,8 +28,9 @@ use super::style::Style;
 use wrapping::Format;
 
 pub use failures::failure;
-pub use headline::{headline, own_tests_passed, summary};
+pub use headline::{headline, own_tests_passed, part_tests_passed, summary};
 pub use preamble::note_table_rows;
+pub use wait::wait;
 
 /// The space available for a verdict.
 #[derive(Clone, Copy, Debug)]

@@ -7,7 +7,7 @@ use crate::style::{Mark, Style, Tone};
 
 /// Turns the usual headline into one about the failing part, if there is one.
 pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) -> (Mark, String) {
-    let Some(number) = verdict.reported_part() else {
+    let Some(number) = verdict.failing_part() else {
         return usual;
     };
 

@@ -24,6 +24,8 @@ pub(crate) struct Current {
     pub(super) held: Option<Arc<Judged>>,
     /// The number of the part whose pass screen is open.
     pub(crate) passed_part: Option<usize>,
+    /// The number of a part that has passed its own tests, while those of the earlier parts are running.
+    pub(crate) unconfirmed_part: Option<usize>,
     /// The only test to run, until it passes.
     pub(crate) focus: Option<String>,
     /// The tests to start first in the next run.

@@ -93,6 +93,11 @@ impl Item {
         }
     }
 
+    /// Whether it is a stage or a ticket.
+    pub(crate) fn edits_project(&self) -> bool {
+        matches!(self.kind, Kind::Stage(_) | Kind::Ticket)
+    }
+
     /// Returns the path of one of the files that the learner edits, if it has this name.
     pub fn file_named(&self, name: &str) -> Option<String> {
         let (dir, _) = self.path.rsplit_once('/')?;
@@ -311,6 +316,10 @@ impl Event {
                 judged: Some(_), ..
             }
             | Self::StageCheck(CheckEvent::Ended(_)) => Some(Milestone::Verdict),
+            Self::Step(_, JudgeStep::Failed(_) | JudgeStep::TestWaiting(Some(_))) => {
+                Some(Milestone::FailureShown)
+            }
+            Self::Step(_, JudgeStep::OpenPartPassed(_)) => Some(Milestone::PartPassShown),
             Self::Step(_, JudgeStep::Regressions { done: 0, .. }) => {
                 Some(Milestone::OwnTestsPassed)
             }

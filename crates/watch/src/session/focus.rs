@@ -12,6 +12,7 @@ impl Session {
         TestPlan {
             first: self.current.failed_first.clone(),
             open_part: self.part_to_test(),
+            is_scheduled: true,
             stage_scope: self.stage_scope(),
             ..TestPlan::interactive(filter, self.show_output)
         }
@@ -23,13 +24,7 @@ impl Session {
             return None;
         }
         let verdict = &self.current.verdict.as_ref()?.verdict;
-        let stopped_test = match &verdict.kind {
-            VerdictKind::TimedOut { test, .. }
-            | VerdictKind::Crashed { test, .. }
-            | VerdictKind::OutOfMemory { test, .. }
-            | VerdictKind::TooMuchOutput { test } => test.as_deref(),
-            _ => None,
-        };
+        let stopped_test = verdict.kind.culprit().map(String::as_str);
 
         // The screen shows a bug first, even if a later test ended the run.
         match verdict.first_failure() {

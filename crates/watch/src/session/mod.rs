@@ -23,6 +23,7 @@ mod reset;
 mod solution;
 mod stage;
 mod stage_check;
+mod steps;
 mod summary;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -35,7 +36,7 @@ use std::time::Duration;
 
 use backlings_course::Afterword;
 use backlings_course::project::Stack;
-use backlings_judge::{Failure, JudgeStep, Verdict, VerdictKind};
+use backlings_judge::{Failure, JudgeStep, Verdict, VerdictKind, Wait};
 use backlings_study::Sequence;
 use backlings_study::agenda::{Agenda, MockChoice, Review};
 use backlings_ui::{Size, Style};
@@ -71,6 +72,8 @@ pub(super) enum Work {
         step: Option<JudgeStep>,
         /// The first failure of this run, not counting unimplemented steps.
         failure: Option<Box<Failure>>,
+        /// What a test is waiting for, and the time at which it gives up.
+        wait: Option<(Box<Wait>, Duration)>,
         /// A part that has passed in this run, but hasn't been announced yet.
         early_pass: Option<parts::EarlyPass>,
     },
@@ -512,6 +515,7 @@ impl Session {
             self.current.verdict = None;
         }
         self.current.passed_part = None;
+        self.current.unconfirmed_part = None;
         self.current.is_postponed = false;
         self.forget_running_main();
 
@@ -521,6 +525,7 @@ impl Session {
             since: self.now,
             step: None,
             failure: None,
+            wait: None,
             early_pass: None,
         };
         self.refresh_pager();

@@ -72,6 +72,46 @@ impl Session {
         }
     }
 
+    /// Lets the learner go on while the earlier parts' tests are running. Nothing is recorded yet.
+    pub(super) fn show_unconfirmed_part(&mut self, number: usize) {
+        let is_bypassed = self.item().stage().is_some_and(|it| it.is_bypassed);
+        if is_bypassed || !self.is_new_part(number) {
+            return;
+        }
+
+        self.current.unconfirmed_part = Some(number);
+        self.current.passed_part = (number < self.passed_parts().total).then_some(number);
+        self.current.hint_dismissed = true;
+        self.current.verdict = None;
+        self.refresh_pager();
+    }
+
+    /// Takes back the pass of a part whose earlier parts no longer pass.
+    pub(super) fn withdraw_unconfirmed_part(&mut self) {
+        let Some(number) = self.current.unconfirmed_part else {
+            return;
+        };
+
+        let is_confirmed = matches!(
+            self.work,
+            Work::Judging {
+                early_pass: Some(_),
+                ..
+            }
+        );
+        if !is_confirmed {
+            self.current.unconfirmed_part = None;
+            self.current.passed_part.take_if(|it| *it == number);
+        }
+    }
+
+    /// Withdraws an unconfirmed pass unless the run's verdict is about to confirm it.
+    pub(super) fn settle_unconfirmed_part(&mut self, verdict: Option<&Verdict>) {
+        if !verdict.is_some_and(|it| self.passes_new_part(it)) {
+            self.withdraw_unconfirmed_part();
+        }
+    }
+
     /// Shows and records the pass that is being held, once its grace period is over.
     pub(super) fn announce_early_pass(&mut self) -> Vec<Effect> {
         let Work::Judging { early_pass, .. } = &mut self.work else {
@@ -124,6 +164,9 @@ impl Session {
     pub(crate) fn current_part(&self) -> Option<usize> {
         // The verdict may be about another language's version, whose details have just been replaced.
         let parts = self.passed_parts();
+        if let Some(number) = self.current.unconfirmed_part {
+            return Some(parts.total.min(number + 1));
+        }
         parts.current(self.failing_part().filter(|&number| number <= parts.total))
     }
 
@@ -137,21 +180,40 @@ impl Session {
         if self.passes_new_part(verdict) {
             let passed = verdict.passed_parts().unwrap_or(0);
             self.sequence.parts.insert(self.item().name.clone(), passed);
-            self.current.passed_part = Some(passed);
-            self.current.hint_dismissed = true;
+
+            // The learner may already have closed that screen.
+            if self.current.unconfirmed_part.take() != Some(passed) {
+                self.current.passed_part = Some(passed);
+                self.current.hint_dismissed = true;
+            }
         }
     }
 
     fn passes_new_part(&self, verdict: &Verdict) -> bool {
+        self.is_new_part(verdict.passed_parts().unwrap_or(0))
+    }
+
+    fn is_new_part(&self, number: usize) -> bool {
         let passed = self.passed_parts();
-        let is_new = verdict.passed_parts().unwrap_or(0) > passed.count;
-        is_new && !passed.are_all() && !self.current.untouched
+        number > passed.count && !passed.are_all() && !self.current.untouched
     }
 
     /// Returns the Markdown that says how to see a part of the current exercise work.
     pub(crate) fn how_to_try(&self, number: usize) -> Option<&str> {
         let index = number.checked_sub(1)?;
         self.current.details.how_to_try.get(index)?.as_deref()
+    }
+
+    /// Whether the earlier parts' tests are running, after the current part has passed its own.
+    pub(crate) fn is_confirming_part(&self) -> bool {
+        let is_undecided = matches!(
+            self.work,
+            Work::Judging {
+                early_pass: None,
+                ..
+            }
+        );
+        is_undecided && self.current.unconfirmed_part.is_some()
     }
 
     pub(crate) fn is_part_pass_shown(&self) -> bool {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use backlings_base::text::count;
 use backlings_course::{Afterword, ContentHash};
-use backlings_judge::{Failure, JudgeStep, TestPlan, VerdictKind};
+use backlings_judge::{TestPlan, VerdictKind};
 use backlings_workspace::judging::Occasion;
 use backlings_workspace::reading::SolutionAccess;
 
@@ -80,37 +80,10 @@ impl Session {
         self.show_verdict();
         self.current.verdict = None;
         self.current.passed_part = None;
+        self.current.unconfirmed_part = None;
         self.work = Work::Idle;
         self.current.read_error = Some(why);
         vec![Effect::Cancel]
-    }
-
-    pub(super) fn step(&mut self, id: u64, new: JudgeStep) {
-        if let Work::Judging {
-            id: running,
-            step,
-            failure,
-            ..
-        } = &mut self.work
-            && *running == id
-        {
-            match new {
-                JudgeStep::Failed(new) if failure.is_none() && !new.is_todo() => {
-                    *failure = Some(Box::new(new));
-                    self.refresh_pager();
-                }
-                JudgeStep::Failed(_) => {}
-                new => *step = Some(new),
-            }
-        }
-    }
-
-    /// Returns the first failure of the run in progress.
-    pub(crate) fn early_failure(&self) -> Option<&Failure> {
-        match &self.work {
-            Work::Judging { failure, .. } => failure.as_deref(),
-            _ => None,
-        }
     }
 
     /// Handles the end of run `id`, which has no verdict if it was canceled. `on_disk` is the hash
@@ -125,6 +98,7 @@ impl Session {
             return Vec::new();
         }
         self.work = Work::Idle;
+        self.settle_unconfirmed_part(judged.as_ref().map(|it| &it.verdict));
         self.refresh_pager();
         let Some(judged) = judged else {
             return Vec::new();

@@ -335,6 +335,11 @@ fn with_verdict(session: &Session, mut shown: Rows, rows: usize) -> Rows {
         return shown;
     }
 
+    if let Some(number) = session.current.unconfirmed_part
+        && session.is_confirming_part()
+    {
+        shown.lines.push(verdict::part_tests_passed(number, style));
+    }
     shown.lines.extend(status_lines(session, own_rows));
     if let Some(read_error) = &session.current.read_error {
         let text = sanitize::one_line(&invocation::message(&read_error.text), &Style::plain());
@@ -352,6 +357,9 @@ fn with_verdict(session: &Session, mut shown: Rows, rows: usize) -> Rows {
         shown
             .lines
             .extend(verdict::failure(failure, width, Some(height), style));
+    } else if let Some((wait, remaining)) = session.wait() {
+        let lines = verdict::wait(wait, remaining, width, Some(height), style);
+        shown.lines.extend(lines);
     } else if let Some(judged) = &session.current.verdict {
         let more = if key_row::is_taken(session) || shown.names_key {
             ""
@@ -427,8 +435,9 @@ fn status_lines(session: &Session, rows: usize) -> Vec<String> {
     let Some(mut status) = status(session) else {
         return Vec::new();
     };
-    let has_result = session.current.verdict.is_some() || session.early_failure().is_some();
-    if has_result && session.early_failure().is_none() {
+    let has_news = session.early_failure().is_some() || session.wait().is_some();
+    let has_result = session.current.verdict.is_some() || has_news;
+    if has_result && !has_news {
         status.push_str(" (previous result below)");
     }
 

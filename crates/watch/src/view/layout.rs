@@ -101,6 +101,9 @@ pub(super) fn failure_rows(session: &Session) -> usize {
         let height = Some(session.size.height);
         return verdict::failure(early, width, height, style).len() + STATUS_ROWS;
     }
+    if let Some((wait, remaining)) = session.wait() {
+        return verdict::wait(wait, remaining, width, None, style).len() + STATUS_ROWS;
+    }
     match &session.current.verdict {
         Some(judged) => verdict::min_height(&judged.verdict, width, style),
         None => 0,

@@ -3,6 +3,7 @@
 use backlings_ui::markdown::preview;
 use backlings_ui::{Mark, Tone};
 
+use super::status::status;
 use super::{key_row, task};
 use crate::session::Session;
 
@@ -27,6 +28,10 @@ pub(super) fn lines(session: &Session, rows: usize) -> Option<Vec<String>> {
         &format!("{headline} {}", passed_part.title),
         width,
     );
+
+    if session.is_confirming_part() {
+        lines.extend(status(session).map(|it| style.paint(Tone::Dim, format!("  {it}"))));
+    }
 
     let next_up = format!(
         "Next is part {} of {}: {next_part}",

@@ -4,13 +4,13 @@ use backlings_base::text;
 use backlings_judge::{Dependent, JudgeStep};
 use backlings_ui::{Mark, Style, sanitize, status_line};
 
-use crate::session::{Item, Session, Work};
+use crate::session::{Session, Work};
 
 /// Describes what the judge is doing, and adds the elapsed time after the first second.
 pub(super) fn status(session: &Session) -> Option<String> {
     let (message, since) = match &session.work {
         Work::Idle => return None,
-        Work::Judging { step, since, .. } => (describe_step(session.item(), step.as_ref()), since),
+        Work::Judging { step, since, .. } => (describe_step(session, step.as_ref()), since),
         Work::Checking {
             done, total, since, ..
         } => (
@@ -27,7 +27,8 @@ pub(super) fn status(session: &Session) -> Option<String> {
     Some(format!("{message}{clock}"))
 }
 
-fn describe_step(item: &Item, step: Option<&JudgeStep>) -> String {
+fn describe_step(session: &Session, step: Option<&JudgeStep>) -> String {
+    let item = session.item();
     match step {
         None => "Starting".into(),
         Some(JudgeStep::Dependencies {
@@ -60,7 +61,9 @@ fn describe_step(item: &Item, step: Option<&JudgeStep>) -> String {
             };
             format!("Testing {what}: {done} of {total}")
         }
-        Some(JudgeStep::Failed(_)) => "Testing".into(),
+        Some(JudgeStep::Testing { done, total }) if session.is_confirming_part() => {
+            format!("Testing the earlier parts: {} to go", total - done)
+        }
         Some(step) => text::capitalized(&status_line::describe(step)),
     }
 }

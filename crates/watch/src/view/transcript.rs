@@ -15,6 +15,9 @@ use crate::session::{Judged, Notice, Pass, Session, Work};
 /// Follows any message that names a key.
 const NO_KEYS: &str = "Keys only work in full-screen mode.";
 
+/// The verdict repeats the first failure in full.
+const FAILURE_ROWS: usize = 12;
+
 /// Remembers what has been printed.
 #[derive(Default)]
 pub(crate) struct Transcript {
@@ -27,8 +30,19 @@ pub(crate) struct Transcript {
     rules: String,
     /// The latest line about a stage's check.
     check: Option<String>,
+    findings: Findings,
     is_building: bool,
     is_finished: bool,
+}
+
+/// What has been printed about a run in progress.
+#[derive(Default)]
+struct Findings {
+    run: u64,
+    has_failure: bool,
+    /// The test whose wait was printed last, and what it expects.
+    wait: Option<(Option<String>, String)>,
+    has_last_part: bool,
 }
 
 impl Transcript {
@@ -66,6 +80,7 @@ impl Transcript {
         if is_new_error && let Some(error) = &self.read_error {
             lines.extend(notice_lines(error));
         }
+        lines.extend(self.new_findings(session));
         lines.extend(self.new_result(session));
         lines.extend(self.new_main_output(session));
         lines.extend(self.new_rules(session));
@@ -77,6 +92,53 @@ impl Transcript {
         }
         self.is_finished = session.finished;
         lines
+    }
+
+    /// A puzzle's verdict follows too soon for these to help.
+    fn new_findings(&mut self, session: &Session) -> Vec<String> {
+        let Work::Judging { id, .. } = session.work else {
+            return Vec::new();
+        };
+        if !session.item().edits_project() || session.is_not_started() {
+            return Vec::new();
+        }
+
+        let printed = &mut self.findings;
+        if printed.run != id {
+            *printed = Findings {
+                run: id,
+                ..Findings::default()
+            };
+        }
+
+        let style = &session.style;
+        let width = output::columns().unwrap_or(usize::MAX);
+        if let Some(failure) = session.early_failure()
+            && update(&mut printed.has_failure, true)
+        {
+            let mut lines = message("First failure, while the tests go on:");
+            lines.extend(verdict::failure(failure, width, Some(FAILURE_ROWS), style));
+            return lines;
+        }
+        if let Some((wait, remaining)) = session.wait()
+            && update(
+                &mut printed.wait,
+                Some((wait.test.clone(), wait.expected.clone())),
+            )
+        {
+            return verdict::wait(wait, remaining, width, None, style);
+        }
+
+        // Any other part's pass comes with the next part's rules.
+        if let Some(number) = session.current.unconfirmed_part
+            && number == session.current.details.parts.len()
+            && update(&mut printed.has_last_part, true)
+        {
+            return message(&format!(
+                "Part {number} passes its tests. Testing the earlier parts."
+            ));
+        }
+        Vec::new()
     }
 
     fn new_result(&mut self, session: &Session) -> Vec<String> {

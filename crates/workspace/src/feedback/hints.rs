@@ -210,7 +210,9 @@ pub fn hint_advice(
     }
 
     let judge = context.judge()?.with_plan(TestPlan {
+        open_part: current_part.filter(|_| exercise.edits_project()),
         parts_passed_before: passed_parts(&context.store, exercise),
+        is_scheduled: true,
         ..TestPlan::interactive(None, false)
     });
     let Ok(verdict) = judge.judge(course, exercise, &sources, &Cancel::new(), on) else {

@@ -18,7 +18,7 @@ pub(super) fn keep_revision(
         exercise: copy.exercise.name.clone(),
         at: Timestamp::now(),
         hash: verdict.hash.to_string(),
-        passed_tests: verdict.passed.len(),
+        passed_tests: verdict.presumed_passing().len(),
         total_tests: verdict.expected.len(),
         original_parts: None,
         part_counts: part_counts(copy.exercise, passed_parts),

@@ -57,6 +57,7 @@ pub(crate) fn test(
             scratch: &scratch,
             data,
             plan: &judge.plan,
+            scheduling: binary.scheduling.as_ref(),
             cancel,
             stop,
         };

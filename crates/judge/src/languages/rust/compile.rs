@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::cache::{BINARIES, INCREMENTAL};
+use crate::context::gates;
 use crate::context::staging::Stage;
 use crate::context::untrusted::{self, Trust};
 use crate::prebuilt::{self, Executable};
@@ -91,6 +92,7 @@ fn try_build(request: &Request<'_>, toolchain: &Toolchain) -> Result<Attempt, Ju
 
     let artifacts = request.dependencies(course.group(exercise), toolchain)?;
     let mut original_files = request.course_files()?;
+    gates::add_to(exercise, &mut original_files);
     judge.trust.guard(&mut original_files);
     let stage = Stage::create(request, &original_files)?;
 

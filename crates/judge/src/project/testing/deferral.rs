@@ -1,9 +1,8 @@
 //! Splits a stage's run in two, so that the learner only waits for its own tests. The soak tests and
 //! the earlier stages' tests are deferred to a run in the background.
 
-use super::failed_stages::FailedStages;
-use super::regressions::test_stages;
-use super::soak;
+use super::last_failures::LastFailures;
+use super::{regressions, soak};
 use crate::project::exercise::StageRequest;
 use crate::project::service::Service;
 use crate::{JudgeError, StageScope, Verdict};
@@ -30,23 +29,14 @@ pub(crate) fn defer(
     service: &Service,
     verdict: &mut Verdict,
 ) -> Result<(), JudgeError> {
-    let failed_stages = FailedStages::load(request);
-    let mut stages = request.stage.regression_stages(request.course);
-    stages.retain(|stage| failed_stages.contains(stage));
-
-    let mut retried = verdict.clone();
-    if failed_stages.contains(&request.stage) {
-        soak::test(request, service, &mut retried)?;
+    if LastFailures::load(request).has_soak_tests_of(&request.stage) {
+        soak::test(request, service, verdict)?;
     }
-    if retried.passed() {
-        test_stages(request, &stages, service, &mut retried)?;
+    if verdict.passed() {
+        regressions::retry_failures(request, service, verdict)?;
     }
 
-    if retried.passed() {
-        verdict.has_deferred_tests = true;
-    } else {
-        *verdict = retried;
-    }
+    verdict.has_deferred_tests = verdict.passed();
     Ok(())
 }
 

@@ -1,7 +1,7 @@
 //! Runs a stage's or a ticket's tests, the soak tests and the earlier stages' tests.
 
 pub(crate) mod deferral;
-pub(crate) mod failed_stages;
+pub(crate) mod last_failures;
 pub(crate) mod regressions;
 pub(crate) mod soak;
 pub(crate) mod stage_tests;

@@ -1,55 +1,152 @@
 //! Runs the tests of the earlier stages as regression tests.
+//!
+//! For a learner who is waiting, they run in three rounds: the tests that failed last time, one test of each
+//! stage, and the rest. A mistake that breaks something basic then shows within seconds.
 
-use std::cmp::Reverse;
 use std::time::Instant;
 
 use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
 use backlings_course::Exercise;
 
-use super::failed_stages::FailedStages;
-use super::stage_tests::{qualify, test_stage};
+use super::last_failures::LastFailures;
+use super::stage_tests::{prefix, qualify, test_stage};
 use crate::context::plan::COMPLETE;
 use crate::project::exercise::{ProjectExercise, StageRequest};
 use crate::project::service::Service;
-use crate::{JudgeStep, TestPlan, Verdict, VerdictKind};
+use crate::{JudgeStep, TestFilter, TestPlan, Verdict, VerdictKind};
 
-/// Runs the tests of these earlier stages, and adds their results to a passing verdict.
-pub(crate) fn test_stages(
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Round {
+    FailedLastTime,
+    OneOfEachStage,
+    Rest,
+}
+
+/// The tests of an earlier stage that run in one process.
+struct Batch {
+    round: Round,
+    /// The index among the earlier stages.
+    stage: usize,
+    filter: Option<TestFilter>,
+    /// The apparent number of tests, for reporting progress.
+    size: usize,
+}
+
+/// Runs the earlier stages' tests that a passing verdict doesn't have yet, and adds their results.
+pub(crate) fn test(
     request: &StageRequest<'_>,
-    stages: &[ProjectExercise<'_>],
+    service: &Service,
+    verdict: &mut Verdict,
+) -> Result<(), Cancelled> {
+    test_until(Round::Rest, request, service, verdict)
+}
+
+/// Like [`test`], for only those that failed last time.
+pub(crate) fn retry_failures(
+    request: &StageRequest<'_>,
+    service: &Service,
+    verdict: &mut Verdict,
+) -> Result<(), Cancelled> {
+    test_until(Round::FailedLastTime, request, service, verdict)
+}
+
+fn test_until(
+    last_round: Round,
+    request: &StageRequest<'_>,
     service: &Service,
     verdict: &mut Verdict,
 ) -> Result<(), Cancelled> {
     let started = Instant::now();
+    let stages = request.stage.regression_stages(request.course);
+    let mut batches = batches(request, &stages, verdict);
+    batches.retain(|batch| batch.round <= last_round);
+
     let mut results = request
         .cancel
-        .with_child(|stop| run_stages(request, stages, service, verdict, stop));
+        .with_child(|stop| run_batches(request, &stages, &batches, service, verdict, stop));
 
     let has_failure = results.iter().any(|(_, result)| !result.passed());
-    if request.cancel.is_cancelled() || (results.len() < stages.len() && !has_failure) {
+    if request.cancel.is_cancelled() || (results.len() < batches.len() && !has_failure) {
         return Err(Cancelled);
     }
 
+    let first_failure = results.iter().find_map(|(_, it)| it.failures.first());
+    let first_shown = first_failure.map(|failure| failure.test.clone());
+
     verdict.run += started.elapsed();
-    results.sort_by_key(|(index, _)| *index);
+    results.sort_by_key(|(batch, _)| (batch.stage, batch.round));
     let results = results
         .into_iter()
-        .map(|(index, result)| (&stages[index], result));
+        .map(|(batch, result)| (&stages[batch.stage], result));
     merge(verdict, &request.stage, results);
+    if request.judge.plan.is_scheduled {
+        verdict.first_shown = first_shown;
+    }
     Ok(())
 }
 
-/// Returns the index and the result of each stage whose tests have ended before `stop` is canceled.
-fn run_stages(
+/// Divides the tests that haven't passed in `verdict` into batches, in the order in which to run them.
+fn batches(
     request: &StageRequest<'_>,
     stages: &[ProjectExercise<'_>],
+    verdict: &Verdict,
+) -> Vec<Batch> {
+    let plan = &request.judge.plan;
+    let last_failures = LastFailures::load(request);
+
+    let mut batches = Vec::new();
+    // An edit is most likely to break the latest stages.
+    for (index, stage) in stages.iter().enumerate().rev() {
+        let tests = request.course.apparent_tests(stage).unwrap_or_default();
+        let mut add = |round, filter, size| {
+            batches.push(Batch {
+                round,
+                stage: index,
+                filter,
+                size,
+            });
+        };
+
+        let has_passed = |test: &String| verdict.passed.contains(&(prefix(stage) + test));
+        let mut covered = Vec::from_iter(tests.iter().filter(|it| has_passed(it)).cloned());
+        if covered.is_empty() && (plan.is_scheduled || plan.is_background()) {
+            let failed = last_failures.of(stage);
+            covered.extend(tests.iter().filter(|it| failed.contains(it)).cloned());
+
+            let mut round = Round::FailedLastTime;
+            if covered.is_empty() {
+                round = Round::OneOfEachStage;
+                covered.extend(tests.first().cloned());
+            }
+            if !covered.is_empty() {
+                add(
+                    round,
+                    Some(TestFilter::AnyOf(covered.clone())),
+                    covered.len(),
+                );
+            }
+        }
+
+        let size = tests.len() - covered.len();
+        let filter = (!covered.is_empty()).then_some(TestFilter::Except(covered));
+        add(Round::Rest, filter, size);
+    }
+
+    batches.sort_by_key(|batch| batch.round);
+    batches
+}
+
+/// Returns the result of each batch that has ended before `stop` is canceled.
+fn run_batches<'b>(
+    request: &StageRequest<'_>,
+    stages: &[ProjectExercise<'_>],
+    batches: &'b [Batch],
     service: &Service,
     verdict: &Verdict,
     stop: &Cancel,
-) -> Vec<(usize, Verdict)> {
-    let passed = verdict.passed.len();
-    let total = stages.len();
-
+) -> Vec<(&'b Batch, Verdict)> {
+    let passed = verdict.own_tests_passed();
+    let total = batches.iter().map(|batch| batch.size).sum();
     let report_progress = |done| {
         if done < total {
             request.report(JudgeStep::Regressions {
@@ -61,43 +158,42 @@ fn run_stages(
     };
     report_progress(0);
 
-    let is_background = request.judge.plan.is_background();
-    let judge = request.judge.with_plan(TestPlan {
-        interactive: request.judge.plan.interactive,
-        ..COMPLETE.clone()
-    });
-
-    // After the stages that failed come the latest ones, which an edit is most likely to break.
-    let mut failed_stages = FailedStages::load(request);
-    let mut order: Vec<usize> = (0..total).rev().collect();
-    order.sort_by_key(|&index| Reverse(failed_stages.contains(&stages[index])));
-
     // The workers can't share the request itself, because it reports progress on this thread.
+    let judge = request.judge;
     let course = request.course;
     let sources = request.sources;
     let lab_variables = &verdict.lab_variables;
-    let test_one = |_, &index: &usize| {
+    let is_background = judge.plan.is_background();
+    let test_one = |_, batch: &Batch| {
         if is_background {
             judge.foreground.give_way(stop);
         }
 
-        let earlier = &stages[index];
+        let earlier = &stages[batch.stage];
+        let judge = judge.with_plan(TestPlan {
+            interactive: judge.plan.interactive,
+            filter: batch.filter.clone(),
+            ..COMPLETE.clone()
+        });
         let quiet_request = judge.request(course, earlier, sources, stop);
         let mut result = quiet_request.new_verdict();
         result.lab_variables.clone_from(lab_variables);
         let tested = test_stage(&quiet_request.for_stage(*earlier), service, &mut result);
-        // Returning `None` after a cancellation keeps the remaining stages from starting.
+        // Returning `None` after a cancellation keeps the remaining batches from starting.
         result.catch(tested).ok()?;
-        qualify(&mut result, earlier);
-        Some((index, result))
+        Some(only_selected(result))
     };
 
     // A run in the background leaves a core for the learner's saves.
     let workers = if is_background { cores() - 1 } else { cores() };
+    let mut last_failures = LastFailures::load(request);
     let mut results = Vec::new();
-    run_parallel(&order, workers, &test_one, &mut |_, (index, result)| {
-        failed_stages.record(&stages[index], &result);
-        if is_background && !result.passed() {
+    let mut done = 0;
+    run_parallel(batches, workers, &test_one, &mut |index, mut result| {
+        let batch = &batches[index];
+        last_failures.record(&stages[batch.stage], &result);
+        qualify(&mut result, &stages[batch.stage]);
+        if !result.passed() && (is_background || judge.plan.is_scheduled) {
             stop.cancel();
         }
 
@@ -106,10 +202,25 @@ fn run_stages(
         {
             request.report(JudgeStep::Failed(failure.clone()));
         }
-        results.push((index, result));
-        report_progress(results.len());
+        results.push((batch, result));
+        done += batch.size;
+        report_progress(done);
     });
     results
+}
+
+/// Leaves out the tests that belong to the stage's other batches.
+fn only_selected(mut result: Verdict) -> Verdict {
+    let Some(filter) = result.filter.take() else {
+        return result;
+    };
+    result.expected.retain(|test| filter.matches(test, ""));
+
+    // Only the test binary knows for certain which tests exist.
+    if result.expected.is_empty() && matches!(result.kind, VerdictKind::NoTests { .. }) {
+        result.kind = VerdictKind::Passed;
+    }
+    result
 }
 
 /// Adds the earlier stages' results to `verdict`. The first one that isn't a pass decides its kind.
@@ -138,7 +249,8 @@ fn merge<'a>(
     } else {
         "This stage's tests pass, but earlier stages must keep passing too."
     });
-    for (label, names) in [("Failing", failing), ("Didn't finish", unfinished)] {
+    for (label, mut names) in [("Failing", failing), ("Didn't finish", unfinished)] {
+        names.dedup();
         if !names.is_empty() {
             note += &format!(" {label}: {}.", names.join(", "));
         }

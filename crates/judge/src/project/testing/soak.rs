@@ -1,6 +1,6 @@
 //! Runs a stage's random tests again, for longer, once the learner has seen its own result.
 
-use super::failed_stages::FailedStages;
+use super::last_failures::LastFailures;
 use super::stage_tests::{run, tests_for};
 use crate::project::exercise::StageRequest;
 use crate::project::service::Service;
@@ -36,6 +36,7 @@ pub(crate) fn test(
     request.report(JudgeStep::Soak { passed });
     let mut judge = request.judge.clone();
     judge.plan.filter = Some(TestFilter::AnyOf(soak_tests.clone()));
+    judge.plan.is_scheduled = false;
 
     // Unlike `request`, this one reports no progress.
     let quiet_request = judge.request(course, &stage, request.sources, request.cancel);
@@ -46,7 +47,7 @@ pub(crate) fn test(
     let mut tests = tests_for(&soak_request, service, &mut result)?;
     set_env(&mut tests.binary.env, "BACKLINGS_SOAK", "1");
     run(&soak_request, service, tests, &mut result)?;
-    FailedStages::load(request).record(&stage, &result);
+    LastFailures::load(request).record_soak(&stage, &result);
 
     verdict.passed.retain(|test| !soak_tests.contains(test));
     result.expected.clear();

@@ -5,6 +5,8 @@ use std::fs;
 use backlings_base::fs_util::{create_dir_all, entries};
 use backlings_course::{ContentHash, Exercise};
 
+use super::last_failures::LastFailures;
+use crate::context::gates::{self, Scheduling};
 use crate::languages::rust::{binary, compile};
 use crate::prebuilt::Executable;
 use crate::project::cache::project_cache;
@@ -13,8 +15,8 @@ use crate::project::selection::Selection;
 use crate::project::service::companion::Companion;
 use crate::project::service::{Service, environment, previous};
 use crate::{
-    EnvironmentError, JudgeError, Overrides, Request, TestFilter, Verdict, VerdictKind, cleanup,
-    deps, set_env,
+    EnvironmentError, JudgeError, JudgeStep, Overrides, Request, TestFilter, Verdict, VerdictKind,
+    cleanup, deps, set_env,
 };
 
 /// The environment variable with the directory for the scripts that reproduce failures.
@@ -60,18 +62,33 @@ pub(crate) fn test_only(
     test_stage(&filtered, service, verdict)
 }
 
-/// Runs one stage's tests.
+/// Runs one stage's tests. A scheduled run starts with those that failed last time.
 pub(crate) fn test_stage(
     request: &StageRequest<'_>,
     service: &Service,
     verdict: &mut Verdict,
 ) -> Result<(), JudgeError> {
-    run(
-        request,
-        service,
-        tests_for(request, service, verdict)?,
-        verdict,
-    )
+    let tests = tests_for(request, service, verdict)?;
+    if !request.judge.plan.is_scheduled {
+        return run(request, service, tests, verdict);
+    }
+
+    let stage = request.stage;
+    let mut last_failures = LastFailures::load(request);
+    let mut judge = request.judge.clone();
+    judge.plan.first = last_failures.of(&stage);
+
+    let remembering = request.with_judge(&judge).reporting(|step| {
+        if let JudgeStep::Failed(failure) = &step {
+            last_failures.add(&stage, &failure.test);
+        }
+        request.report(step);
+    });
+    run(&remembering.for_stage(stage), service, tests, verdict)?;
+    drop(remembering);
+
+    last_failures.record(&stage, verdict);
+    Ok(())
 }
 
 /// Runs the tests that [`tests_for`] has returned.
@@ -98,6 +115,16 @@ pub(crate) fn run(
         &service.build,
         &project_cache(request.judge, request.exercise),
     );
+
+    if request.judge.plan.is_scheduled {
+        let dir = project_cache(request.judge, request.exercise).join("schedule");
+        let source = request.course.tests(request.exercise)?;
+        binary.access.allow(&dir);
+        binary.scheduling = Some(Scheduling {
+            dir,
+            gated_tests: gates::gated_tests(&source.text()),
+        });
+    }
 
     let result = binary::test(request, &binary, None, verdict);
     if let Some(mut companion) = tests.companion {
@@ -200,7 +227,8 @@ fn binary_key(request: &Request<'_>) -> Result<ContentHash, JudgeError> {
 
     let toolchain = request.judge.toolchain_for(stage)?;
     let dependencies = deps::key(course.bundle(), course.group(stage), toolchain)?;
-    let files = course.original_files(stage)?;
+    let mut files = course.original_files(stage)?;
+    gates::add_to(stage, &mut files);
 
     let inputs = files
         .iter()
@@ -210,7 +238,7 @@ fn binary_key(request: &Request<'_>) -> Result<ContentHash, JudgeError> {
 }
 
 /// Returns what precedes the names of an earlier stage's tests in a verdict.
-fn prefix(stage: &Exercise) -> String {
+pub(crate) fn prefix(stage: &Exercise) -> String {
     format!("{}::", stage.name)
 }
 
@@ -226,6 +254,7 @@ pub(crate) fn qualify(verdict: &mut Verdict, stage: &Exercise) {
 
     let failed = verdict.failures.iter_mut().map(|failure| &mut failure.test);
     let names = verdict.expected.iter_mut().chain(&mut verdict.passed);
+    let names = names.chain(&mut verdict.first_shown);
     for name in names.chain(failed).chain(culprit) {
         name.insert_str(0, &prefix(stage));
     }

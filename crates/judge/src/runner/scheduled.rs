@@ -1,0 +1,274 @@
+//! Runs a project's tests according to a [`Schedule`], and reports what they find as they go.
+
+use std::collections::HashMap;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use backlings_base::fs_util::create_dir_all;
+use backlings_base::logging::LogError;
+use backlings_base::supervise::{Cancel, Job, Outcome};
+
+use super::evaluate::{self, short_name};
+use super::kit_events::{self, KitEvents};
+use super::overlap::{MAX_OVERLAP, Overlap};
+use super::results::Run;
+use super::schedule::Schedule;
+use super::{Budget, Output, TestRunner, failure};
+use crate::context::gates::{self, Gates, Scheduling};
+use crate::toolchains::rust::libtest::report::{Report, TestResult};
+use crate::{CpuUse, EnvironmentError, Failure, JudgeError, JudgeStep, prebuilt, set_env};
+
+/// How often to look for the kit's events and for an idle core.
+const TICK: Duration = Duration::from_millis(20);
+
+const EVENTS_FILE: &str = "events.jsonl";
+
+impl TestRunner<'_> {
+    /// Runs the tests that the plan selects among `expected`. Returns `None` if they can't be held back, and
+    /// so have to run in libtest's order.
+    pub(super) fn start_scheduled(
+        &self,
+        scheduling: &Scheduling,
+        expected: &[String],
+        budget: &Budget,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Option<Run>, JudgeError> {
+        let selected = self.plan.select(expected, self.exercise);
+        let Some(mut scheduler) = Scheduler::new(self, scheduling, expected, &selected) else {
+            return Ok(None);
+        };
+
+        let mut args = vec!["--exact"];
+        args.extend(selected.iter().map(String::as_str));
+        let mut job = self.job(&self.with_output(&args), budget);
+        let threads = (selected.len() + 1).to_string();
+        set_env(&mut job.env, "RUST_TEST_THREADS", threads);
+        set_env(&mut job.env, gates::VARIABLE, &scheduling.dir);
+        let events = scheduling.dir.join(EVENTS_FILE);
+        set_env(&mut job.env, kit_events::VARIABLE, events);
+        job.limits.memory = job.limits.memory.map(|it| it * MAX_OVERLAP as u64);
+
+        let mut output = Output::new(self.format);
+        let outcome = self
+            .stop
+            .with_child(|end| self.supervise(&job, end, &mut scheduler, &mut output, on))?;
+
+        let mut run = self.finish(output, outcome)?;
+        scheduler.correct(&mut run);
+        Ok(Some(run))
+    }
+
+    /// Runs `job` on another thread, because the scheduler has to act while the tests print nothing.
+    fn supervise(
+        &self,
+        job: &Job,
+        end: &Cancel,
+        scheduler: &mut Scheduler<'_>,
+        output: &mut Output,
+        on: &mut dyn FnMut(JudgeStep),
+    ) -> Result<Outcome, EnvironmentError> {
+        thread::scope(|scope| {
+            let (sender, chunks) = mpsc::channel();
+            let run = move || {
+                prebuilt::run_tests(self.supervisor, job, end, &mut |stream, bytes| {
+                    let _ = sender.send((stream, bytes.to_vec()));
+                })
+            };
+            let tests = thread::Builder::new()
+                .spawn_scoped(scope, run)
+                .map_err(|error| EnvironmentError::no_thread(&error))?;
+
+            loop {
+                scheduler.advance(&output.reader.report, on);
+                if scheduler.schedule.can_end_early() {
+                    end.cancel();
+                }
+
+                match chunks.recv_timeout(TICK) {
+                    Ok((stream, bytes)) => _ = output.push(stream, &bytes, on),
+                    Err(RecvTimeoutError::Timeout) => scheduler.overlap.sample(),
+                    Err(RecvTimeoutError::Disconnected) => break,
+                }
+            }
+            tests
+                .join()
+                .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+        })
+    }
+}
+
+/// The state of a scheduled run.
+struct Scheduler<'a> {
+    runner: &'a TestRunner<'a>,
+    schedule: Schedule,
+    gates: Gates,
+    overlap: Overlap,
+    events: KitEvents,
+    /// When each test's gate was opened.
+    starts: HashMap<String, Instant>,
+    failures: HashMap<String, Failure>,
+    reported: Reported,
+}
+
+/// What the caller has been told.
+#[derive(Default)]
+struct Reported {
+    progress: (usize, usize),
+    failure: Option<String>,
+    /// The time of the wait's event, which identifies it.
+    wait: Option<Instant>,
+    /// This starts as `true` if the plan leaves out some of the open part's tests.
+    has_open_part_ended: bool,
+}
+
+impl<'a> Scheduler<'a> {
+    fn new(
+        runner: &'a TestRunner<'a>,
+        scheduling: &Scheduling,
+        expected: &[String],
+        selected: &[String],
+    ) -> Option<Self> {
+        let exercise = runner.exercise;
+        let tests = Vec::from_iter(selected.iter().map(|it| short_name(it, exercise)));
+        if tests.is_empty() || !tests.iter().all(|it| scheduling.gated_tests.contains(it)) {
+            return None;
+        }
+
+        let part_of = |test: &String| exercise.parts.of_test(&short_name(test, exercise));
+        let mut left_out = expected.iter().filter(|test| !selected.contains(test));
+        let reported = Reported {
+            has_open_part_ended: left_out.any(|test| part_of(test) <= runner.plan.open_part),
+            ..Reported::default()
+        };
+
+        let dir = &scheduling.dir;
+        let schedule = Schedule::new(tests, &exercise.parts, runner.plan);
+        create_dir_all(dir).log_error("preparing the tests' gates")?;
+        Some(Self {
+            runner,
+            gates: Gates::close(dir, schedule.names()).log_error("closing the tests' gates")?,
+            schedule,
+            overlap: Overlap::new(exercise.limits.memory()),
+            events: KitEvents::create(&dir.join(EVENTS_FILE)).log_error("creating the events")?,
+            starts: HashMap::new(),
+            failures: HashMap::new(),
+            reported,
+        })
+    }
+
+    fn advance(&mut self, report: &Report, on: &mut dyn FnMut(JudgeStep)) {
+        let exercise = self.runner.exercise;
+        self.events.update(&|name| short_name(name, exercise));
+        self.take_results(report);
+        self.start_tests();
+
+        self.report_results(on);
+        self.report_wait(on);
+    }
+
+    fn take_results(&mut self, report: &Report) {
+        let exercise = self.runner.exercise;
+        for test in &report.tests {
+            let name = short_name(&test.name, exercise);
+            let Some(result) = &test.end else {
+                continue;
+            };
+            self.schedule.finish(&name, *result == TestResult::Ok);
+
+            // The text format only has a test's output at the end of the run.
+            if let TestResult::Failed { output, message } = result
+                && !output.is_empty()
+                && !self.failures.contains_key(&name)
+            {
+                let failure = evaluate::failure(&test.name, output, message.clone(), exercise);
+                if failure::is_deadline(&failure.message) {
+                    self.runner.stop.cancel();
+                }
+                self.failures.insert(name, failure);
+            }
+        }
+    }
+
+    fn start_tests(&mut self) {
+        loop {
+            let running = self.schedule.running().count();
+            let waiting = self.schedule.running().filter(|it| self.only_waits(it));
+            if !self.overlap.admits(running, waiting.count()) {
+                return;
+            }
+            let Some(test) = self.schedule.start_next() else {
+                return;
+            };
+
+            log::debug!("test {test} starts, next to {running} others");
+            self.gates.open(test);
+            self.starts.insert(test.into(), Instant::now());
+            self.overlap.test_started();
+        }
+    }
+
+    fn only_waits(&self, test: &str) -> bool {
+        let mut waits = self.events.waits().map(|(_, wait)| wait);
+        waits.any(|it| it.test.as_deref() == Some(test) && it.cpu_use != Some(CpuUse::Busy))
+    }
+
+    fn report_results(&mut self, on: &mut dyn FnMut(JudgeStep)) {
+        let progress = self.schedule.progress();
+        if progress != self.reported.progress {
+            self.reported.progress = progress;
+            let (done, total) = progress;
+            on(JudgeStep::Testing { done, total });
+        }
+
+        if self.reported.failure.is_none()
+            && let Some(test) = self.schedule.first_failure()
+            && let Some(failure) = self.failures.get(test)
+        {
+            self.reported.failure = Some(test.into());
+            on(JudgeStep::Failed(failure.clone()));
+        }
+
+        if !self.reported.has_open_part_ended
+            && let Some(number) = self.schedule.passed_open_part()
+        {
+            self.reported.has_open_part_ended = true;
+            on(JudgeStep::OpenPartPassed(number));
+        }
+    }
+
+    /// Reports the wait of the test that comes first in the schedule.
+    fn report_wait(&mut self, on: &mut dyn FnMut(JudgeStep)) {
+        let rank = |test: Option<&str>| {
+            let before = self.schedule.running().take_while(|it| Some(*it) != test);
+            before.count()
+        };
+        let waits = self.events.waits();
+        let first = waits.min_by_key(|(_, wait)| rank(wait.test.as_deref()));
+
+        let reported_at = first.map(|(at, _)| *at);
+        if reported_at == self.reported.wait {
+            return;
+        }
+        self.reported.wait = reported_at;
+
+        on(JudgeStep::TestWaiting(first.map(|(at, wait)| {
+            let mut wait = Box::new(wait.clone());
+            wait.remaining = wait.remaining.saturating_sub(at.elapsed());
+            wait
+        })));
+    }
+
+    /// libtest says that all tests started at once, which would blame a timeout on those that were held back.
+    fn correct(self, run: &mut Run) {
+        run.report.tests.retain_mut(|test| {
+            let name = short_name(&test.name, self.runner.exercise);
+            let Some(&start) = self.starts.get(&name) else {
+                return false;
+            };
+            test.since = start;
+            true
+        });
+        run.first_shown = self.reported.failure;
+    }
+}

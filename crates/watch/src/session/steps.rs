@@ -1,0 +1,68 @@
+//! Follows a run in progress: its step, its first failure and what its tests are waiting for.
+
+use std::time::Duration;
+
+use backlings_judge::{Failure, JudgeStep, Wait};
+
+use super::{Session, Work};
+
+impl Session {
+    pub(super) fn step(&mut self, id: u64, new: JudgeStep) {
+        let Work::Judging {
+            id: running,
+            step,
+            failure,
+            wait,
+            ..
+        } = &mut self.work
+        else {
+            return;
+        };
+        if *running != id {
+            return;
+        }
+
+        match new {
+            JudgeStep::Failed(new) if failure.is_none() && !new.is_todo() => {
+                *failure = Some(Box::new(new));
+                self.withdraw_unconfirmed_part();
+                self.refresh_pager();
+            }
+            JudgeStep::Failed(_) => {}
+            JudgeStep::TestWaiting(new) => {
+                *wait = new.map(|new| {
+                    let deadline = self.now + new.remaining;
+                    (new, deadline)
+                });
+            }
+            JudgeStep::OpenPartPassed(number) => self.show_unconfirmed_part(number),
+            new => {
+                // A test that was stopped can't say that its wait has ended.
+                if !matches!(new, JudgeStep::Testing { total: 1.., .. }) {
+                    *wait = None;
+                }
+                *step = Some(new);
+            }
+        }
+    }
+
+    /// Returns the first failure of the run in progress.
+    pub(crate) fn early_failure(&self) -> Option<&Failure> {
+        match &self.work {
+            Work::Judging { failure, .. } => failure.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// Returns what a test is waiting for and for how much longer, unless another one has failed.
+    pub(crate) fn wait(&self) -> Option<(&Wait, Duration)> {
+        match &self.work {
+            Work::Judging {
+                wait: Some((wait, deadline)),
+                failure: None,
+                ..
+            } => Some((wait, deadline.saturating_sub(self.now))),
+            _ => None,
+        }
+    }
+}
