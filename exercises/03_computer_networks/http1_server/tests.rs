@@ -818,7 +818,14 @@ fn shutdown_finishes_in_flight_requests_and_closes_the_rest() {
     let mut half = server.client("half");
     half.send("GET /hello HTTP/1.1\r\nHo");
     let mut waiting = server.client("waiting");
-    waiting.send("POST /echo HTTP/1.1\r\nHost: a\r\nContent-Length: 5\r\n\r\nhe");
+    waiting.send(
+        "POST /echo HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 5\r\n\r\n",
+    );
+    waiting.until(
+        b"\r\n\r\n",
+        "100 Continue, which shows that the head has arrived",
+    );
+    waiting.send("he");
     let mut busy = server.client("busy");
     busy.send("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
     gate.wait_for(1);
