@@ -2,7 +2,7 @@
 
 use std::thread;
 
-use blackbox::{Database, PATIENCE, Request, Response, Session, poll};
+use blackbox::{Database, PATIENCE, Request, Response, Session, poll, poll_for};
 use conduit_system::InFlight;
 use testbed::locks::waiting;
 
@@ -30,7 +30,8 @@ pub fn lock_tables(database: &Database, tables: &[String], mode: &str) -> Sessio
         }
         locked
     };
-    poll(PATIENCE, attempt).expect("the idle service never releases its table locks");
+    poll_for("the service to release its table locks", PATIENCE, attempt)
+        .expect("the idle service never releases its table locks");
     session
 }
 

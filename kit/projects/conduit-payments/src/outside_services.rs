@@ -5,7 +5,7 @@ use std::thread;
 use std::time::Duration;
 
 use amqpbed::{Broker, Event, Message, Step};
-use blackbox::{Database, Launch, PATIENCE, Request, Service, Signal, Value, json, poll};
+use blackbox::{Database, Launch, PATIENCE, Request, Service, Signal, Value, json, poll_for};
 use testbed::audit::Timeline;
 use testbed::fake::Fake;
 use testbed::hold::Hold;
@@ -16,6 +16,7 @@ use crate::processes::{impatient_payments, with_broker};
 use crate::provider::{Kind, Provider};
 use crate::statement_sweep::Round;
 use crate::timing::eventually;
+use crate::timing::wait_for;
 use crate::tipping_site::Site;
 
 /// The broker and the outside services, and the history of what they have seen.
@@ -178,7 +179,7 @@ impl Outside {
         about: &str,
     ) {
         let mut actual = String::new();
-        eventually(|| {
+        wait_for(format_args!("the {subject} to be {expected}"), || {
             actual = read();
             let can_get_there = matches!(&*actual, "missing" | "pending") || expected == "refunded";
             (actual == expected || !can_get_there).then_some(())
@@ -212,7 +213,7 @@ impl Outside {
     pub fn kill_at_commit(&self, service: &Service, hold: Hold, request: Request) {
         thread::scope(|scope| {
             let client = scope.spawn(|| request.attempt());
-            poll(PATIENCE, || {
+            poll_for("the service to commit or respond", PATIENCE, || {
                 (hold.is_reached() || client.is_finished()).then_some(())
             });
             let moment = if hold.is_reached() {
@@ -238,9 +239,11 @@ impl Outside {
     ) -> Option<Hold> {
         let hold = round.hold();
         self.publish(consumer, routing_key, &json!({"id": id}).to_string());
-        poll(PATIENCE, || {
-            (hold.is_reached() || self.handled(routing_key, id) > 0).then_some(())
-        });
+        poll_for(
+            format_args!("the consumer to handle {routing_key}"),
+            PATIENCE,
+            || (hold.is_reached() || self.handled(routing_key, id) > 0).then_some(()),
+        );
         hold.is_reached().then(|| {
             consumer.note("The test delayed one of the consumer's statements.");
             hold

@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 use std::{env, thread};
 
-use blackbox::{Database, ServerUrl, Session, lock, poll};
+use blackbox::{Database, ServerUrl, Session, lock, poll_for};
 
 const LOCK_KEY: i64 = 0x7374_616e_6462;
 
@@ -69,7 +69,8 @@ impl Standby {
 
     fn wait_until(&self, condition: &str) {
         let check = || (self.value(&format!("SELECT {condition}")) == "t").then_some(());
-        poll(TIMEOUT, check).expect("the standby doesn't respond to the tests' replay commands");
+        poll_for("PostgreSQL's standby", TIMEOUT, check)
+            .expect("the standby doesn't respond to the tests' replay commands");
     }
 
     fn value(&self, sql: &str) -> String {

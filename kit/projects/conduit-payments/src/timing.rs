@@ -1,9 +1,10 @@
 //! How long the tests wait.
 
+use std::fmt::Display;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::PATIENCE;
+use blackbox::{EXPECTED_STATE, PATIENCE, Wait};
 
 /// How long to watch for something that must not happen. This is several polling intervals.
 pub const QUIET: Duration = Duration::from_millis(100);
@@ -17,7 +18,16 @@ pub const HEAD_START: Duration = Duration::from_millis(300);
 
 /// Calls `check` until it returns a value, for up to [`PATIENCE`]. The pauses grow, so that a check
 /// that sends requests doesn't take much CPU time from the service.
-pub fn eventually<T>(mut check: impl FnMut() -> Option<T>) -> Option<T> {
+pub fn eventually<T>(check: impl FnMut() -> Option<T>) -> Option<T> {
+    wait_for(EXPECTED_STATE, check)
+}
+
+/// Like [`eventually`]. If it takes a while, the learner sees "Waiting for `expected`".
+pub(crate) fn wait_for<T>(
+    expected: impl Display,
+    mut check: impl FnMut() -> Option<T>,
+) -> Option<T> {
+    let _wait = Wait::begin(expected, PATIENCE);
     let start = Instant::now();
     loop {
         let elapsed = start.elapsed();

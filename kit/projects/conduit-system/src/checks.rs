@@ -3,7 +3,7 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Request, Response, Service};
+use blackbox::{Database, Request, Response, Service, Wait};
 use conduit_api::ExpectError;
 
 /// How long a pool may take to replace its broken connections.
@@ -65,6 +65,7 @@ pub(crate) fn expect_status_or_outage(service: &Service, response: &Response, st
 /// Repeats a request while it gets 503, for as long as a recovery may take.
 #[track_caller]
 pub fn send_until_available(request: &Request<'_>) -> Response {
+    let _wait = Wait::begin("the service to stop responding with 503", RECOVERY);
     let start = Instant::now();
     loop {
         let response = request.clone().send();

@@ -4,7 +4,7 @@ use std::panic::resume_unwind;
 use std::thread::{Scope, ScopedJoinHandle};
 use std::time::Duration;
 
-use blackbox::{PATIENCE, Request, Response, poll};
+use blackbox::{PATIENCE, Request, Response, poll_for};
 use testbed::hold::Hold;
 
 /// A request that is being sent on another thread.
@@ -25,7 +25,10 @@ impl<'scope> InFlight<'scope> {
     }
 
     pub fn finishes_within(&self, limit: Duration) -> bool {
-        poll(limit, || self.is_done().then_some(())).is_some()
+        poll_for("a request in flight to finish", limit, || {
+            self.is_done().then_some(())
+        })
+        .is_some()
     }
 
     /// Waits until `hold` pauses a connection. Returns false if the request ends first.

@@ -9,7 +9,7 @@ use std::thread;
 use std::time::Instant;
 
 use serde_json::{Value, json};
-use subprocess::{Log, Port, Probe, Process, TempDir, record_timeout};
+use subprocess::{Log, Port, Probe, Process, TempDir, awaited, poll_for, record_timeout};
 
 use crate::backend::Backend;
 use crate::traffic::{Cause, State, Traffic};
@@ -82,8 +82,9 @@ impl Gateway {
             Err(_) => Probe::NotYet,
         });
         ready.map_err(|reason| reason.message("startup", |()| String::new()))?;
+        let connect = || TcpStream::connect(admin).ok();
         if self.admin_port.is_some()
-            && socketbed::eventually(|| TcpStream::connect(admin).ok()).is_none()
+            && socketbed::wait_for("the gateway to listen on admin_port", connect).is_none()
         {
             return Err("the gateway must also listen on admin_port".into());
         }
@@ -159,7 +160,7 @@ impl Gateway {
     /// Waits until `check` returns a value.
     #[track_caller]
     pub(crate) fn wait<T>(&self, expected: &str, check: impl FnMut(&mut State) -> Option<T>) -> T {
-        match self.traffic.wait(interval::patience(), check) {
+        match self.wait_for_traffic(expected, check) {
             Some(value) => value,
             None => self.fail_as_hung(expected),
         }
@@ -174,7 +175,7 @@ impl Gateway {
             self.traffic.state().events.truncate(events);
             check()
         };
-        match subprocess::poll(interval::patience(), check) {
+        match poll_for(awaited(expected), interval::patience(), check) {
             Some(value) => value,
             None => self.time_out(expected),
         }
@@ -187,10 +188,21 @@ impl Gateway {
         expected: &str,
         check: impl FnMut(&mut State) -> Option<T>,
     ) -> T {
-        match self.traffic.wait(interval::patience(), check) {
+        match self.wait_for_traffic(expected, check) {
             Some(value) => value,
             None => self.time_out(expected),
         }
+    }
+
+    fn wait_for_traffic<T>(
+        &self,
+        expected: &str,
+        check: impl FnMut(&mut State) -> Option<T>,
+    ) -> Option<T> {
+        let limit = interval::patience();
+        let process = self.process.as_ref();
+        let _wait = process.map(|it| it.begin_wait(awaited(expected), limit));
+        self.traffic.wait(limit, check)
     }
 
     /// Gives up on something that even a responsive gateway may never do.

@@ -7,7 +7,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use socketbed::{Client, ReadError, Server, patience};
-use subprocess::poll;
+use subprocess::poll_for;
 
 use crate::{Response, Site};
 
@@ -80,7 +80,11 @@ pub fn expect_not_early(client: &Client, start: Instant, timeout: Duration) {
 #[track_caller]
 pub fn expect_lingering_close(client: &mut Client, start: Instant) {
     let limit = LINGER + patience();
-    if poll(limit, || is_reset(client).then_some(())).is_none() {
+    if poll_for("the lingering close to end", limit, || {
+        is_reset(client).then_some(())
+    })
+    .is_none()
+    {
         client.fail("the lingering close never ends while the client keeps sending");
     }
     expect_lingered(client, start);

@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 use std::{env, io};
 
-use blackbox::{Launch, TempDir, lock, poll, project_dir};
+use blackbox::{EVENTS_VARIABLE, Launch, TempDir, lock, poll_for, project_dir};
 
 use crate::proxy::Proxy;
 use crate::{Request, Response};
@@ -57,7 +57,8 @@ pub(crate) fn command(words: &[String]) -> Command {
         .env("NO_COLOR", "1")
         // These are meant for the course's tests. The first would make cargo rebuild dependencies.
         .env_remove("RUSTC_BOOTSTRAP")
-        .env_remove("RUST_TEST_THREADS");
+        .env_remove("RUST_TEST_THREADS")
+        .env_remove(EVENTS_VARIABLE);
     command
 }
 
@@ -108,7 +109,7 @@ fn execute(mut command: Command, base_url: &str, log: &Path) -> io::Result<Optio
         .stdout(log.try_clone()?)
         .stderr(log.try_clone()?)
         .spawn()?;
-    poll(TIME_LIMIT, || {
+    poll_for("your tests to finish", TIME_LIMIT, || {
         let is_endless = log.metadata().is_ok_and(|it| it.len() > MAX_OUTPUT_BYTES);
         (is_endless || !matches!(child.try_wait(), Ok(None))).then_some(())
     });

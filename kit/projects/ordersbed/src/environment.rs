@@ -100,6 +100,8 @@ impl Environment {
         } else {
             PATIENCE
         };
+        let expected = format_args!("a request from the program during {activity}");
+        let wait = self.process.begin_wait(expected, limit);
         let start = Instant::now();
         while start.elapsed() < limit {
             if let Ok(exchange) = self.requests.recv_timeout(EXIT_CHECK_INTERVAL) {
@@ -113,6 +115,8 @@ impl Environment {
                 ));
             }
         }
+        drop(wait);
+
         subprocess::record_timeout();
         print!("{}", self.process.stacks());
         // backlings recognizes this wording and stops the run.

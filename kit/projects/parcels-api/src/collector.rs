@@ -2,11 +2,11 @@
 
 use std::sync::{Arc, Mutex};
 
-use subprocess::{lock, poll, record_timeout};
+use subprocess::{lock, record_timeout};
 
 use crate::grpc::{Incoming, Server};
 use crate::otlp::{ExportRequest, ExportResponse, Span};
-use crate::report::{fail, patience};
+use crate::report::{fail, patience, poll_until};
 use crate::service::Env;
 
 const MAX_LISTED_SPANS: usize = 5;
@@ -61,7 +61,7 @@ impl Collector {
     #[track_caller]
     pub fn span(&self, expected: &str, matches: impl Fn(&Span) -> bool) -> Span {
         let find = || self.spans().into_iter().find(&matches);
-        let Some(span) = poll(patience(), find) else {
+        let Some(span) = poll_until(expected, patience(), find) else {
             record_timeout();
             fail(expected, self.summary());
         };

@@ -7,7 +7,10 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use subprocess::report::{abbreviate, log_section, section};
-use subprocess::{Log, PATIENCE, Process, describe_exit, has_timed_out, poll, record_timeout};
+use subprocess::{
+    Log, PATIENCE, Process, Wait, awaited, describe_exit, has_timed_out, poll_silently,
+    record_timeout,
+};
 
 const MAX_NOTES: usize = 12;
 const MAX_LINE_BYTES: usize = 400;
@@ -106,6 +109,23 @@ pub(crate) fn patience() -> Duration {
     }
 }
 
+/// Polls until the requirement `expected` is met, and reports the wait if it takes a while.
+pub(crate) fn poll_until<T>(
+    expected: &str,
+    limit: Duration,
+    attempt: impl FnMut() -> Option<T>,
+) -> Option<T> {
+    let programs: Vec<_> = PROGRAMS.with_borrow(|it| it.iter().filter_map(Weak::upgrade).collect());
+    // If there are several programs, any of them may be the one that is late.
+    let _wait = match programs.as_slice() {
+        [program] => program.process.begin_wait(awaited(expected), limit),
+        _ => Wait::begin(awaited(expected), limit),
+    };
+    drop(programs);
+
+    poll_silently(limit, attempt)
+}
+
 /// Calls `attempt` until it returns a value, which it should do soon.
 #[track_caller]
 pub fn wait<T>(expected: &str, attempt: impl FnMut() -> Option<T>) -> T {
@@ -115,7 +135,7 @@ pub fn wait<T>(expected: &str, attempt: impl FnMut() -> Option<T>) -> T {
 /// Calls `attempt` until it returns a value, and fails the test after `limit`.
 #[track_caller]
 pub fn wait_up_to<T>(limit: Duration, expected: &str, attempt: impl FnMut() -> Option<T>) -> T {
-    let Some(value) = poll(limit, attempt) else {
+    let Some(value) = poll_until(expected, limit, attempt) else {
         record_timeout();
         fail(expected, "The test gave up waiting.");
     };
@@ -126,7 +146,7 @@ pub fn wait_up_to<T>(limit: Duration, expected: &str, attempt: impl FnMut() -> O
 #[track_caller]
 pub fn retry<T>(expected: &str, mut attempt: impl FnMut() -> Option<T>) -> T {
     let earlier_notes = NOTES.with_borrow(Clone::clone);
-    let outcome = poll(patience(), || {
+    let outcome = poll_until(expected, patience(), || {
         NOTES.set(earlier_notes.clone());
         attempt()
     });

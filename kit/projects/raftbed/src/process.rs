@@ -149,7 +149,14 @@ impl NodeProcess {
                 RESPONSE_LIMIT
             }
         };
+        let expected = match input {
+            [] => "a node to exit after its input has ended",
+            _ => "a node's response to an event",
+        };
+        let wait = self.process.begin_wait(expected, limit());
         let response = self.exchange(input, limit);
+        drop(wait);
+
         if let Err(Silent | EndlessOutput(_) | EndlessLog) = response {
             record_timeout();
         }

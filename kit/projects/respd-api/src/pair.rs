@@ -4,7 +4,7 @@ use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 use socketbed::load::{crowd, rounds, send_together};
-use socketbed::{Client, Launch, Server, eventually, patience};
+use socketbed::{Client, Launch, Server, patience, wait_for};
 use testbed::hold::Hold;
 use testbed::tcp::Proxy;
 
@@ -112,7 +112,7 @@ impl Pair {
             self.resume();
             send_together(&mut writers[2..], &streams[2..]);
             // If this times out, the comparison below reports it.
-            eventually(|| {
+            wait_for("the replica to catch up", || {
                 self.reader.send(command("DBSIZE").encode().repeat(READS));
                 let sizes = receive_many(&mut self.reader, READS);
                 if let Some(seen) = sizes.iter().find(|it| **it != size) {
@@ -171,7 +171,8 @@ impl Pair {
             "proxy.refuse()",
         );
         self.proxy.cut();
-        if eventually(|| (self.proxy.accepted() > accepted).then_some(())).is_none() {
+        let has_connected = || (self.proxy.accepted() > accepted).then_some(());
+        if wait_for("the replica to reconnect", has_connected).is_none() {
             self.replica
                 .fail("the replica didn't reconnect to the primary");
         }

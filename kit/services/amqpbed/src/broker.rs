@@ -5,12 +5,12 @@ use std::sync::Mutex;
 use std::time::Duration;
 use std::{env, io};
 
-use blackbox::{PATIENCE, ServerUrl, lock, poll};
+use blackbox::{PATIENCE, ServerUrl, Wait, lock, poll_for};
 use testbed::tcp;
 
 use crate::client::Client;
 use crate::event::{Event, Message};
-use crate::proxy::{Proxy, Stall};
+use crate::proxy::{EXPECTED_TRAFFIC, Proxy, Stall};
 use crate::session::Durability;
 
 const URL_VARIABLE: &str = "BACKLINGS_RABBITMQ_URL";
@@ -108,6 +108,7 @@ impl Broker {
         limit: Duration,
         mut find: impl FnMut(&[Event]) -> Option<T>,
     ) -> Option<T> {
+        let _wait = Wait::begin(EXPECTED_TRAFFIC, limit);
         self.proxy.wait_for(limit, |state| find(&state.events))
     }
 
@@ -147,6 +148,7 @@ impl Broker {
 
     fn disconnect_clients(&self) {
         self.entrance.refuse();
+        let _wait = Wait::begin("the connections to RabbitMQ to close", PATIENCE);
         self.proxy
             .wait_for(PATIENCE, |state| (state.connections == 0).then_some(()));
     }
@@ -163,7 +165,9 @@ impl Broker {
                 Durability::Durable => {
                     // A consumer's unacknowledged messages are back in the queue once it's gone.
                     let mut has_consumers = || matches!(client.consumers(queue), Ok(Some(1..)));
-                    poll(PATIENCE, || (!has_consumers()).then_some(()));
+                    poll_for("RabbitMQ to remove a consumer", PATIENCE, || {
+                        (!has_consumers()).then_some(())
+                    });
                     client.take(queue, |message| !message.is_persistent)?;
                 }
                 Durability::Quorum => {}

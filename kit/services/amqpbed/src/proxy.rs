@@ -6,7 +6,7 @@ use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
-use blackbox::lock;
+use blackbox::{Wait, lock};
 use testbed::relay::{Link, Relay};
 
 use crate::event::{Event, Message, Step};
@@ -35,6 +35,9 @@ pub(crate) struct State {
     traps: Vec<Weak<Mutex<Trap>>>,
 }
 
+/// Describes a wait for an event that the test hasn't described.
+pub(crate) const EXPECTED_TRAFFIC: &str = "the expected traffic between the service and RabbitMQ";
+
 struct Trap {
     matches: Box<dyn FnMut(&Event) -> bool + Send>,
     caught: Option<(Event, TcpStream)>,
@@ -54,6 +57,7 @@ impl Stall {
     /// Waits for the event that is lost. Returns `None` if nothing has matched after `limit`.
     #[must_use]
     pub fn wait(&self, limit: Duration) -> Option<Event> {
+        let _wait = Wait::begin(EXPECTED_TRAFFIC, limit);
         let caught = |_: &State| Some(lock(&self.trap).caught.as_ref()?.0.clone());
         self.shared.wait_for(limit, caught)
     }

@@ -4,7 +4,7 @@ use std::io::ErrorKind;
 use std::net::TcpStream;
 use std::time::Duration;
 
-use subprocess::Process;
+use subprocess::{Process, Wait};
 
 use crate::http::{Error, TIMEOUT};
 
@@ -19,7 +19,11 @@ const MAX_INTERVALS: usize = 24;
 const PROGRESS: Duration = Duration::from_millis(50);
 
 /// Waits until a response begins, unless `process` is blocked or has used [`TIMEOUT`] of CPU time.
-pub(crate) fn wait_for_response(stream: &TcpStream, process: &Process) -> Result<(), Error> {
+pub(crate) fn wait_for_response(
+    stream: &TcpStream,
+    process: &Process,
+    report: &Wait,
+) -> Result<(), Error> {
     // This fails only if the connection is already closed, which reading will report.
     stream.set_read_timeout(Some(INTERVAL)).ok();
     let stays_silent = || loop {
@@ -29,7 +33,12 @@ pub(crate) fn wait_for_response(stream: &TcpStream, process: &Process) -> Result
             _ => break false,
         }
     };
-    wait(stays_silent, || process.cpu_time().unwrap_or_default())
+    let sample = || {
+        // The test can only give up when it takes the next sample.
+        report.set_remaining(INTERVAL);
+        process.cpu_time().unwrap_or_default()
+    };
+    wait(stays_silent, sample)
 }
 
 fn wait(

@@ -9,7 +9,7 @@ use crate::report::History;
 use crate::server_url::ServerUrl;
 use crate::session::{Rows, Session};
 use crate::slot::{self, Slot};
-use crate::{poll, pool, wire};
+use crate::{poll_for, pool, wire};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -142,9 +142,11 @@ impl Database {
         let terminate = format!(
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'"
         );
-        poll(TIMEOUT, || {
-            slot::administer(&terminate).is_empty().then_some(())
-        });
+        poll_for(
+            "PostgreSQL to end an earlier test's queries",
+            TIMEOUT,
+            || slot::administer(&terminate).is_empty().then_some(()),
+        );
         slot::administer(&format!("ALTER DATABASE {name} RESET ALL"));
         self.query(EMPTY);
     }

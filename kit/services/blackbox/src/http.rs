@@ -4,6 +4,7 @@ use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
+use crate::record_received;
 use crate::wire::Timed;
 use crate::wire::http::{MAX_RESPONSE_BYTES, header, read_body, read_response_head};
 
@@ -108,7 +109,11 @@ impl Outgoing {
     }
 
     pub(crate) fn receive(&self, stream: &TcpStream) -> Result<Incoming, Error> {
-        read_response(Timed::new(stream, TIMEOUT), self.method == "HEAD")
+        let source = Observed {
+            source: Timed::new(stream, TIMEOUT),
+            bytes: 0,
+        };
+        read_response(source, self.method == "HEAD")
     }
 
     pub(crate) fn send(&self, address: SocketAddr) -> Result<Incoming, Error> {
@@ -134,6 +139,25 @@ impl Outgoing {
             head += &format!("{name}: {value}\r\n");
         }
         head + "\r\n"
+    }
+}
+
+/// Tells the current wait how much of a response has arrived.
+struct Observed<R> {
+    source: R,
+    bytes: usize,
+}
+
+impl<R: Read> Read for Observed<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        record_received(|| match self.bytes {
+            0 => "nothing".into(),
+            bytes => format!("an unfinished response of {bytes} bytes"),
+        });
+
+        let count = self.source.read(buffer)?;
+        self.bytes += count;
+        Ok(count)
     }
 }
 

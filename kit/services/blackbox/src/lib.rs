@@ -99,7 +99,8 @@ pub use service::Service;
 pub use session::{Rows, Session};
 pub use subprocess::report::{log_section, section};
 pub use subprocess::{
-    PATIENCE, Port, STARTUP_LIMIT, Signal, TempDir, is_linux, lock, poll, project_dir,
+    EVENTS_VARIABLE, EXPECTED_STATE, PATIENCE, Port, STARTUP_LIMIT, Signal, TempDir, Wait,
+    is_linux, lock, poll, poll_for, project_dir, record_received,
 };
 
 /// Calls `work(0)` to `work(threads - 1)` at the same time, and returns the results in that order.

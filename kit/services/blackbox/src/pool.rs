@@ -10,7 +10,7 @@ use subprocess::{Log, Pool, Probe, Process, replay};
 
 use crate::config::Config;
 use crate::reproduce::EarlierTest;
-use crate::{Database, Signal, TempDir, lock, readiness};
+use crate::{Database, Signal, TempDir, http, lock, readiness};
 
 /// A process and what it uses. The process comes first, so that it's killed first.
 #[derive(Clone)]
@@ -67,6 +67,9 @@ impl Lease {
     /// Returns the service that the previous holder left, if it still responds.
     pub(crate) fn take_service(&self) -> Option<Started> {
         let started = take(|config, it| *config == self.config && !it.earlier.is_empty())?;
+        let _wait = started
+            .process
+            .begin_wait("a response to GET /health", http::TIMEOUT);
         let Probe::Ready = readiness::probe(&started.process) else {
             return None;
         };

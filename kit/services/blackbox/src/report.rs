@@ -8,14 +8,14 @@ use subprocess::replay::test_name;
 use subprocess::report::{log_section, section};
 
 use crate::config::Config;
-use crate::http::Incoming;
+use crate::http::{Incoming, Outgoing};
 use crate::layout::value_line;
 use crate::printer::Printer;
 use crate::reproduce::{EarlierTest, Replay, Storage};
 use crate::server_url::ServerUrl;
 use crate::transcript::{Capture, Exchange, Source, Step, Transcript, join};
 use crate::wire::http::header;
-use crate::{compared, dotenv_variables, http, lock, reproduce, request_log};
+use crate::{compared, dotenv_variables, http, lock, record_received, reproduce, request_log};
 
 /// The number of rows that backlings shows without scrolling.
 const ROWS: usize = 14;
@@ -82,6 +82,11 @@ impl Reporter {
     /// Records what came of a request.
     pub(crate) fn conclude(&self, exchange: &Exchange, outcome: Result<Incoming, http::Error>) {
         exchange.outcome.get_or_init(|| outcome);
+        // A test that polls the service shows the latest response while it waits.
+        record_received(|| {
+            let Outgoing { method, path, .. } = &exchange.request;
+            format!("{method} {path}: {}", response_line(exchange))
+        });
         exchange
             .ended_at
             .get_or_init(|| self.transcript().steps.len());

@@ -10,7 +10,9 @@ use subprocess::describe_exit;
 
 use crate::http::{self, Incoming, Outgoing};
 use crate::transcript::{Exchange, Step};
-use crate::{Response, Service, Value, compared, concurrently, cpu_bound, lock, poll};
+use crate::{
+    Response, Service, Value, compared, concurrently, cpu_bound, lock, poll, record_received,
+};
 
 /// A request that hasn't been sent yet.
 #[derive(Clone)]
@@ -250,8 +252,15 @@ fn receive(
     exchange: &Exchange,
     stream: &TcpStream,
 ) -> Result<Incoming, http::Error> {
+    let process = service.process();
+    let Outgoing { method, path, .. } = &exchange.request;
+    let expected = format_args!("a response to {method} {path} {}", exchange.about);
+    let wait = process.begin_wait(expected, http::TIMEOUT);
+
     if exchange.is_cpu_bound {
-        cpu_bound::wait_for_response(stream, &service.process())?;
+        record_received(|| "nothing".into());
+        cpu_bound::wait_for_response(stream, &process, &wait)?;
+        wait.set_remaining(http::TIMEOUT);
     }
     exchange.request.receive(stream)
 }

@@ -14,7 +14,7 @@ use crate::pool::{Lease, Started};
 use crate::readiness::{NotReady, is_hang, wait_until_ready};
 use crate::report::Reporter;
 use crate::transcript::Step;
-use crate::{Database, Launch, Request, Signal, TempDir, http, lock, poll};
+use crate::{Database, Launch, Request, Signal, TempDir, http, lock, poll_for, record_received};
 
 /// The service under test. Threads can share it. Unless other tests do too, it's killed on drop.
 pub struct Service {
@@ -254,7 +254,11 @@ impl Service {
     /// Returns the first log line that `matches`, or `None` if there is none within a few seconds.
     pub fn wait_for_log(&self, matches: impl Fn(&str) -> bool) -> Option<String> {
         let limit = Duration::from_secs(if has_timed_out() { 1 } else { 4 });
-        let line = poll(limit, || self.logs().into_iter().find(|line| matches(line)));
+        let line = poll_for("a matching line in the service's log", limit, || {
+            let lines = self.logs();
+            record_received(|| lines.last().cloned().unwrap_or_else(|| "nothing".into()));
+            lines.into_iter().find(|line| matches(line))
+        });
         if line.is_none() {
             record_timeout();
         }

@@ -8,7 +8,7 @@ use anyhow::Result;
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::{RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request};
-use subprocess::poll;
+use subprocess::poll_for;
 
 use crate::frame::{read_frame, write_frame};
 
@@ -55,7 +55,7 @@ impl Broker {
             }
         };
 
-        let result = poll(TIMEOUT, || match attempt() {
+        let result = poll_for("a response from Kafka", TIMEOUT, || match attempt() {
             Err(error)
                 if error
                     .downcast_ref()

@@ -8,9 +8,9 @@ use std::time::{Duration, Instant};
 
 use seeded::Rng;
 use socket2::{Domain, SockRef, Socket, Type};
-use subprocess::record_timeout;
+use subprocess::{Wait, record_timeout};
 
-use crate::patience::{eventually, patience};
+use crate::patience::{patience, wait_for};
 use crate::receive::Inbox;
 use crate::transcript::{Action, ClientRecord, Event, Recorder};
 
@@ -140,11 +140,15 @@ impl Client {
         sent
     }
 
-    /// Like [`eventually`], for an exchange that changes nothing: one [`Client::send`], followed by calls to
+    /// Like [`eventually`](crate::eventually), for an exchange that changes nothing: one [`Client::send`], followed by calls to
     /// [`Client::read_message`]. Reports only show the last attempt, and replay scripts poll too.
     pub fn poll<T>(&mut self, mut attempt: impl FnMut(&mut Self) -> Option<T>) -> Option<T> {
         let (first_event, mut start) = (self.recorder.transcript().events.len(), None);
-        let value = eventually(|| {
+        let expected = format!(
+            "the expected response to the request that {} repeats",
+            self.name
+        );
+        let value = wait_for(expected, || {
             self.recorder.transcript().forget(self.index, first_event);
             let elapsed = start.map_or(Duration::ZERO, |it: Instant| it.elapsed());
             self.record(Action::Poll(elapsed, Vec::new()));
@@ -198,6 +202,16 @@ impl Client {
         (log.bytes_written(), log.position())
     }
 
+    /// Begins a wait for something that this client's server should do.
+    pub(crate) fn begin_wait(&self, expected: &str, limit: Duration) -> Wait {
+        let transcript = self.recorder.transcript();
+        let server = transcript.clients[self.index].server;
+        match transcript.servers[server].process.upgrade() {
+            Some(process) => process.begin_wait(expected, limit),
+            None => Wait::begin(expected, limit),
+        }
+    }
+
     pub(crate) fn record_hang(&self) {
         self.recorder.transcript().record_hang(self.index);
     }
@@ -228,6 +242,7 @@ impl Client {
         self.stream.set_nonblocking(true).ok();
         let (mut sent, mut last_progress) = (0, Instant::now());
         let mut last_write = last_progress;
+        let mut wait = None;
         while sent < bytes.len() {
             // Read the clock first, so that the last attempt happens after the deadline.
             let is_last = last_progress.elapsed() >= limit();
@@ -242,7 +257,15 @@ impl Client {
                 Err(_) if is_stuck => return Err(sent),
                 Err(_) if reads && self.inbox.fill(&self.stream) => last_progress = Instant::now(),
                 Err(_) if is_last => return Err(sent),
-                Err(_) => thread::sleep(Duration::from_millis(1)),
+                Err(_) => {
+                    // A client that doesn't read expects the server to stop reading too.
+                    if reads {
+                        let expected = format!("the server to read what {} sends", self.name);
+                        wait.get_or_insert_with(|| self.begin_wait(&expected, limit()))
+                            .set_remaining(limit().saturating_sub(last_progress.elapsed()));
+                    }
+                    thread::sleep(Duration::from_millis(1));
+                }
             }
         }
         Ok(sent)

@@ -41,6 +41,6 @@ pub use bytes::show;
 pub use client::Client;
 pub use host::expect_host;
 pub use launch::Launch;
-pub use patience::{eventually, patience, sleep_since};
+pub use patience::{eventually, patience, sleep_since, wait_for};
 pub use receive::{Parsed, ReadError};
 pub use server::Server;

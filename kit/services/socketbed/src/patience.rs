@@ -1,9 +1,10 @@
 //! How long the tests wait.
 
+use std::fmt::Display;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use subprocess::{has_timed_out, record_timeout};
+use subprocess::{EXPECTED_STATE, has_timed_out, poll_for, record_timeout};
 
 use crate::transcript::{Event, Recorder};
 
@@ -21,7 +22,12 @@ pub fn patience() -> Duration {
 
 /// Calls `check` until it returns a value. `None` means that it timed out, and the test must then fail.
 pub fn eventually<T>(check: impl FnMut() -> Option<T>) -> Option<T> {
-    let value = subprocess::poll(patience(), check);
+    wait_for(EXPECTED_STATE, check)
+}
+
+/// Like [`eventually`]. If it takes a while, the learner sees "Waiting for `expected`".
+pub fn wait_for<T>(expected: impl Display, check: impl FnMut() -> Option<T>) -> Option<T> {
+    let value = poll_for(expected, patience(), check);
     if value.is_none() {
         record_timeout();
     }

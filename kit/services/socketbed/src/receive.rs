@@ -4,7 +4,7 @@ use std::io::{BufRead, Read};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
-use subprocess::{PATIENCE, record_timeout};
+use subprocess::{PATIENCE, Wait, record_received, record_timeout};
 
 use crate::bytes::show_evidence;
 use crate::client::is_temporary;
@@ -20,6 +20,9 @@ const PATIENCE_FACTOR: u32 = 4;
 
 /// A read only outlasts [`PATIENCE`] if at least this much has arrived, because less is no work to send.
 const LARGE_BYTES: usize = 64 * 1024;
+
+/// Most reads end sooner than this, and so don't pay for describing their wait.
+const QUICK_READ: Duration = Duration::from_millis(10);
 
 /// A parser that takes this long isn't called for every chunk, which would take quadratic time.
 const SLOW_PARSE: Duration = Duration::from_millis(10);
@@ -48,6 +51,16 @@ pub enum ReadError {
     TimedOut,
     /// The parser rejected the input.
     Invalid(String),
+}
+
+/// What a read is waiting for.
+#[derive(Clone, Copy)]
+enum Awaited<'a> {
+    /// Data with this description.
+    Data(&'a str),
+    End,
+    /// Nothing, because the test passes if the time runs out.
+    Silence,
 }
 
 /// The bytes that have arrived, and that no read has returned yet.
@@ -125,7 +138,7 @@ impl Client {
     #[track_caller]
     pub fn expect_as(&mut self, what: &str, expected: impl AsRef<[u8]>) {
         let (expected, mut checked) = (expected.as_ref(), 0);
-        let outcome = self.read(None, |bytes| {
+        let outcome = self.read(Awaited::Data(what), None, |bytes| {
             let end = bytes.len().min(expected.len());
             if bytes[checked..end] != expected[checked..end] {
                 return Err("received something else".into());
@@ -192,7 +205,7 @@ impl Client {
         parse: impl FnMut(&[u8]) -> Parsed<T>,
         explain: impl FnOnce(&[u8]) -> Option<String>,
     ) -> T {
-        let error = match self.read(None, parse) {
+        let error = match self.read(Awaited::Data(what), None, parse) {
             Ok(value) => return value,
             Err(error) => error,
         };
@@ -228,7 +241,7 @@ impl Client {
         limit: Duration,
         parse: impl FnMut(&[u8]) -> Parsed<T>,
     ) -> Result<T, ReadError> {
-        self.read(Some(limit), parse)
+        self.read(Awaited::Data("a response"), Some(limit), parse)
     }
 
     /// Returns everything until the server closes or resets the connection.
@@ -251,7 +264,7 @@ impl Client {
     /// Checks that the connection stays open for `duration`, and that nothing arrives.
     #[track_caller]
     pub fn expect_silence(&mut self, duration: Duration) {
-        match self.read(Some(duration), reject_anything) {
+        match self.read(Awaited::Silence, Some(duration), reject_anything) {
             Ok(()) | Err(ReadError::TimedOut) => self.record(Action::Wait(duration)),
             Err(error) => self.fail_to_read(
                 "an open connection with no data yet",
@@ -263,7 +276,7 @@ impl Client {
 
     #[track_caller]
     fn wait_for_end(&mut self, parse: fn(&[u8]) -> Parsed<()>) {
-        match self.read(None, parse) {
+        match self.read(Awaited::End, None, parse) {
             Ok(()) | Err(ReadError::Closed) => {}
             Err(error) => {
                 let details = [("Received:", self.show_unread(0))];
@@ -275,14 +288,17 @@ impl Client {
     /// Without a `limit`, this waits for as long as the server makes progress, within reason.
     fn read<T>(
         &mut self,
+        awaited: Awaited<'_>,
         limit: Option<Duration>,
         mut parse: impl FnMut(&[u8]) -> Parsed<T>,
     ) -> Result<T, ReadError> {
         let (start, mut is_last) = (Instant::now(), false);
         let mut activity = LateActivity::default();
+        let mut wait = None;
         loop {
             let parse_start = Instant::now();
             if let Some((value, count)) = parse(self.unread()).map_err(ReadError::Invalid)? {
+                drop(wait);
                 self.consume(count);
                 return Ok(value);
             }
@@ -306,6 +322,10 @@ impl Client {
                 // Read the clock first, so that the last attempt happens after the deadline.
                 is_last = start.elapsed() >= limit.unwrap_or_else(|| self.longest_read());
                 let is_idle = limit.is_none() && idle_since.elapsed() >= patience();
+                if start.elapsed() >= QUICK_READ {
+                    let remaining = self.remaining(limit, start, idle_since);
+                    self.update_wait(&mut wait, awaited, remaining);
+                }
                 self.stream.set_nonblocking(is_last).ok();
                 if self.inbox.fill(&self.stream) {
                     break;
@@ -317,6 +337,37 @@ impl Client {
             if parse_time >= SLOW_PARSE && self.unread().len() >= LARGE_BYTES {
                 while idle_since.elapsed() < parse_time && self.inbox.fill(&self.stream) {}
             }
+        }
+    }
+
+    /// Returns how much longer a read lasts if nothing more arrives.
+    fn remaining(&self, limit: Option<Duration>, start: Instant, idle_since: Instant) -> Duration {
+        if let Some(limit) = limit {
+            return limit.saturating_sub(start.elapsed());
+        }
+
+        let while_idle = patience().saturating_sub(idle_since.elapsed());
+        while_idle.min(self.longest_read().saturating_sub(start.elapsed()))
+    }
+
+    /// Begins or updates the report of a read that is taking a while.
+    fn update_wait(&self, wait: &mut Option<Wait>, awaited: Awaited<'_>, remaining: Duration) {
+        if wait.is_none() {
+            let name = self.name();
+            let expected = match awaited {
+                Awaited::Data(what) => format!("{name} to receive {what}"),
+                Awaited::End => format!("the server to close its connection to {name}"),
+                Awaited::Silence => return,
+            };
+            *wait = Some(self.begin_wait(&expected, remaining));
+        }
+
+        if let Some(wait) = wait {
+            wait.set_remaining(remaining);
+            record_received(|| match self.unread() {
+                [] => "nothing".into(),
+                bytes => show(bytes),
+            });
         }
     }
 
@@ -334,7 +385,10 @@ impl Client {
             } else {
                 Extent::Bytes(count)
             };
-            self.record(Action::Receive(extent, show(&self.unread()[..count])));
+            let excerpt = show(&self.unread()[..count]);
+            // A test that polls the server shows the latest response while it waits.
+            record_received(|| excerpt.clone());
+            self.record(Action::Receive(extent, excerpt));
             let inbox = &mut self.inbox;
             if let Some(polled) = inbox.polled.as_mut().filter(|_| inbox.is_reading_message) {
                 polled.extend_from_slice(&inbox.bytes[inbox.start..][..count]);

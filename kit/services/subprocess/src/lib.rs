@@ -32,12 +32,15 @@
 //! - `BACKLINGS_STAGE`, `BACKLINGS_SERVE_COMMAND`, `BACKLINGS_REPLAY_DIR` and
 //!   `BACKLINGS_REPLAY_DIR_SHOWN` are for failure reports; see [`replay`].
 //! - `BACKLINGS_STACK_SIGNAL` is the number of the signal that makes the program print its stacks.
+//! - If `BACKLINGS_EVENTS` names a file, long waits report themselves there; see [`test_events`]. A Python
+//!   program then gets `BACKLINGS_STACKS_FILE`, so that its stacks stay out of its log.
 //!
 //! # Limitations
 //!
 //! On Linux, this crate reads `/proc`. Other Unix systems need `ps`, and `lsof` to tell where a program
 //! listens. The crate compiles on Windows, but there every signal kills the process.
 
+mod inspection;
 mod log;
 mod poll;
 mod pool;
@@ -61,7 +64,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 pub use log::{Listener, Log};
-pub use poll::poll;
+pub use poll::{EXPECTED_STATE, awaited, poll, poll_for, poll_silently};
 pub use pool::Pool;
 pub use port::Port;
 pub use process::{Pipes, Process, describe_exit};
@@ -72,6 +75,7 @@ pub use readiness::{NotReady, Probe, STARTUP_LIMIT};
 pub use signal::Signal;
 pub use system::{Socket, is_linux};
 pub use temp_dir::TempDir;
+pub use test_events::{VARIABLE as EVENTS_VARIABLE, Wait, record_received};
 pub use timeouts::{has_timed_out, record_timeout};
 
 /// How long a test waits for something that a running service should do right away.

@@ -2,6 +2,7 @@
 
 use std::env;
 use std::ffi::OsStr;
+use std::fmt::Display;
 use std::fs::File;
 use std::io::Write;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -10,13 +11,16 @@ use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
+use test_events::Wait;
+
+use crate::inspection::{Inspector, StacksFile};
 use crate::log::Log;
 use crate::port::{Port, SPAWNING};
 use crate::process_tree::ProcessTree;
 use crate::shutdown::{self, Shutdown};
 use crate::signal::{self, Signal};
 use crate::system::{self, Socket};
-use crate::{lock, poll};
+use crate::{lock, poll_silently};
 
 /// A running program and its descendants, which are killed on drop. Threads can share it.
 pub struct Process {
@@ -29,6 +33,7 @@ pub struct Process {
     /// When the process was spawned, or `None` once its startup has ended.
     starting_since: Mutex<Option<Instant>>,
     shutdown: Mutex<Option<Shutdown>>,
+    pub(crate) inspector: Arc<Inspector>,
     _port: Option<Arc<Port>>,
 }
 
@@ -96,6 +101,8 @@ impl Process {
         if variable("PORT").is_none() {
             command.env("PORT", number.to_string());
         }
+        command.env_remove(test_events::VARIABLE);
+        let stacks_file = StacksFile::offer_to(&mut command);
         signal::reset_sigint(&mut command);
         command.stdin(stdin);
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -106,6 +113,7 @@ impl Process {
         })?;
         Ok(Self {
             address: SocketAddr::new(host.unwrap_or(Ipv4Addr::LOCALHOST.into()), number),
+            inspector: Arc::new(Inspector::new(child.id(), stacks_file)),
             child: Mutex::new(child),
             log: Log::default(),
             readers: Vec::new(),
@@ -223,13 +231,21 @@ impl Process {
         Some(tree)
     }
 
+    /// Like [`Wait::begin`], for something that this program should do. The report also says whether
+    /// the program is busy and, in Python, has its stacks.
+    pub fn begin_wait(&self, expected: impl Display, limit: Duration) -> Wait {
+        let inspector = self.inspector.clone();
+        Wait::begin(expected, limit).inspecting(move || inspector.inspect())
+    }
+
     /// Waits for the process to exit, and then for the rest of its output. Returns `None` if it's still
     /// running after `limit`.
     pub fn wait(&self, limit: Duration) -> Option<ExitStatus> {
-        let status = poll(limit, || lock(&self.child).try_wait().ok().flatten())?;
+        let _wait = self.begin_wait("the program to exit", limit);
+        let status = poll_silently(limit, || lock(&self.child).try_wait().ok().flatten())?;
         self.end_startup();
         // A descendant may keep the pipes open.
-        poll(Duration::from_secs(2), || {
+        poll_silently(Duration::from_secs(2), || {
             self.output_has_ended().then_some(())
         });
         Some(status)

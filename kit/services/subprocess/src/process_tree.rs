@@ -24,6 +24,11 @@ impl ProcessTree {
         Self(tree)
     }
 
+    /// Returns the root's parent, or 0 if the root doesn't exist.
+    pub(crate) fn parent(&self) -> u32 {
+        self.0[0].parent
+    }
+
     pub(crate) fn pids(&self) -> Vec<u32> {
         self.0.iter().map(|it| it.pid).collect()
     }

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::process::ExitStatus;
 use std::time::{Duration, Instant};
 
-use crate::poll;
+use crate::poll_silently;
 use crate::process::{Process, describe_exit};
 
 /// The longest that a service may take to start. A busy machine can make a start many times slower.
@@ -81,6 +81,7 @@ impl Process {
         let now = Instant::now();
         let mut startup = Startup {
             process: self,
+            start: now,
             last_lookup: now,
             idle_since: now,
             cpu_time: Duration::ZERO,
@@ -88,7 +89,14 @@ impl Process {
             last_pause: Sample::of(self, Duration::ZERO),
             bytes_written: self.log.bytes_written(),
         };
-        let outcome = poll(STARTUP_LIMIT, || startup.check(&mut probe));
+
+        let wait = self.begin_wait("the service to start", startup.remaining());
+        let outcome = poll_silently(STARTUP_LIMIT, || {
+            wait.set_remaining(startup.remaining());
+            startup.check(&mut probe)
+        });
+        drop(wait);
+
         self.end_startup();
         outcome.unwrap_or_else(|| Err(wrong_address(self).unwrap_or(NotReady::TooSlow)))
     }
@@ -97,6 +105,7 @@ impl Process {
 /// What has been observed of a process that isn't ready yet.
 struct Startup<'a> {
     process: &'a Process,
+    start: Instant,
     last_lookup: Instant,
     idle_since: Instant,
     /// The CPU time at `idle_since`.
@@ -153,6 +162,17 @@ impl Startup<'_> {
         let reason = self.reason_to_give_up();
         self.last_lookup = Instant::now();
         reason.map(Err)
+    }
+
+    /// Returns how long the wait lasts if the service continues as it does now.
+    fn remaining(&self) -> Duration {
+        let idle_time = self.idle_since.elapsed();
+        let remaining = if idle_time > 2 * LOOKUP_INTERVAL {
+            IDLE_LIMIT.saturating_sub(idle_time)
+        } else {
+            CPU_LIMIT.saturating_sub(self.cpu_time)
+        };
+        remaining.min(STARTUP_LIMIT.saturating_sub(self.start.elapsed()))
     }
 
     /// Returns whether the service has made progress since `idle_since`.

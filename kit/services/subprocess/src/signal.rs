@@ -62,11 +62,27 @@ pub(crate) fn suspend(pid: u32) {
 #[cfg(not(unix))]
 pub(crate) fn suspend(_pid: u32) {}
 
+#[cfg(unix)]
+fn stack_signal() -> Option<i32> {
+    let variable = std::env::var("BACKLINGS_STACK_SIGNAL").ok()?;
+    variable.parse().ok().filter(|it| (1..32).contains(it))
+}
+
+/// Returns whether the program keeps running after it has written its stacks. Python does, but Go exits.
+#[cfg(unix)]
+pub(crate) fn are_stacks_harmless() -> bool {
+    stack_signal() == Some(libc::SIGURG)
+}
+
+#[cfg(not(unix))]
+pub(crate) fn are_stacks_harmless() -> bool {
+    false
+}
+
 /// Asks for the stacks of those processes that handle the signal. Returns whether there are any.
 #[cfg(unix)]
 pub(crate) fn request_stacks(pids: &[u32]) -> bool {
-    let variable = std::env::var("BACKLINGS_STACK_SIGNAL").unwrap_or_default();
-    let Ok(number @ 1..32) = variable.parse() else {
+    let Some(number) = stack_signal() else {
         return false;
     };
 

@@ -3,12 +3,10 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::process_tree::ProcessTree;
-use crate::{Process, poll, report, signal, system};
+use test_events::Activity;
 
-/// A program is busy if it uses `BUSY_CPU_TIME` within `SAMPLE_TIME`, or is runnable throughout.
-const SAMPLE_TIME: Duration = Duration::from_millis(100);
-const BUSY_CPU_TIME: Duration = Duration::from_millis(30);
+use crate::process_tree::ProcessTree;
+use crate::{Process, inspection, report, signal};
 
 /// The stacks are complete once the output has paused for this long.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -27,12 +25,17 @@ impl Process {
     /// Like [`Process::stacks`], for a caller that reads stderr itself. `read` returns what has
     /// arrived since its last call, and must not block.
     pub fn stacks_from(&self, mut read: impl FnMut() -> String) -> String {
+        // Only the `Process` can tell a running program from one that has exited but isn't reaped yet.
+        let activity = inspection::activity(self.pid()).filter(|_| self.cpu_time().is_some());
+
         // backlings recognizes this wording.
-        let state = match self.is_busy() {
-            Some(true) => "The program is using the CPU.",
-            Some(false) => "The program is idle.",
+        let state = match activity {
+            Some(Activity::Busy) => "The program is using the CPU.",
+            Some(Activity::Idle) => "The program is idle.",
             None => return String::new(),
         };
+
+        self.inspector.remove_stacks_file();
 
         // Discard what the program printed in the meantime.
         read();
@@ -41,20 +44,6 @@ impl Process {
             text += &self.read_dump(read);
         }
         report::section("Stacks:", &Vec::from_iter(text.lines()))
-    }
-
-    /// Returns `None` if the process has exited.
-    fn is_busy(&self) -> Option<bool> {
-        let before = self.cpu_time()?;
-        let start = Instant::now();
-
-        // On an overloaded machine, even an infinite loop gets little CPU time.
-        let pids = ProcessTree::of(self.pid()).pids();
-        let is_asleep = || (!system::has_runnable_thread(&pids)).then_some(());
-        let has_slept = poll(SAMPLE_TIME, is_asleep).is_some();
-
-        thread::sleep(SAMPLE_TIME.saturating_sub(start.elapsed()));
-        Some(self.cpu_time()? >= before + BUSY_CPU_TIME || !has_slept)
     }
 
     fn read_dump(&self, mut read: impl FnMut() -> String) -> String {

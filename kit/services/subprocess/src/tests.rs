@@ -4,9 +4,12 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::process::Command;
 use std::sync::mpsc;
-use std::{env, io, thread};
+use std::{env, fs, io, thread};
 
-use crate::{Log, NotReady, PATIENCE, Port, Probe, Process, Signal, poll};
+use crate::{
+    EVENTS_VARIABLE, Log, NotReady, PATIENCE, Port, Probe, Process, STARTUP_LIMIT, Signal, TempDir,
+    poll,
+};
 
 /// A server that runs as a test of this binary, so that no other program is needed.
 #[test]
@@ -127,4 +130,52 @@ fn the_wait_for_an_idle_program_ends_even_if_it_loops() {
     log.wait_until_idle();
 
     assert!(server.wait(std::time::Duration::ZERO).is_none());
+}
+
+/// Runs in a process of its own, because it needs the variables that backlings sets.
+#[test]
+#[ignore = "started by the other tests"]
+fn reporter() {
+    let script = r#"trap 'echo "line 7" >> "$BACKLINGS_STACKS_FILE"' URG
+        echo "events: ${BACKLINGS_EVENTS-unset}"
+        while :; do :; done"#;
+    let mut shell = Command::new("sh");
+    shell.args(["-c", script]);
+    let log = Log::default();
+    let program = Process::spawn(shell, &log).unwrap();
+    crate::poll_silently(STARTUP_LIMIT, || log.lines().pop()).unwrap();
+
+    let events = || fs::read_to_string(env::var(EVENTS_VARIABLE).unwrap()).ok();
+    let wait = program.begin_wait("a greeting", STARTUP_LIMIT);
+    crate::poll_silently(STARTUP_LIMIT, events).unwrap();
+    drop(wait);
+
+    let events = events().unwrap();
+    let [waiting, ended] = Vec::from_iter(events.lines())[..] else {
+        panic!("{events}");
+    };
+    let start = r#"{"event":"waiting","id":1,"test":"tests::reporter","expected":"a greeting","#;
+    assert!(waiting.starts_with(start), "{waiting}");
+    assert!(waiting.contains(r#""program":"busy""#), "{waiting}");
+    assert_eq!(ended, r#"{"event":"wait_ended","id":1}"#);
+
+    // On a busy machine, the stacks may be too late for the event.
+    let stacks = || program.inspector.inspect()?.stacks;
+    let stacks = crate::poll_silently(STARTUP_LIMIT, stacks).unwrap();
+    assert!(stacks.starts_with("line 7\n"), "{stacks}");
+    assert_eq!(log.lines(), ["events: unset"]);
+}
+
+#[test]
+fn a_long_wait_is_reported_without_touching_the_programs_log() {
+    let dir = TempDir::create();
+    let mut command = Command::new(env::current_exe().unwrap());
+    command.args(["--ignored", "--exact", "tests::reporter"]);
+    command.env(EVENTS_VARIABLE, dir.path().join("events"));
+    command.env("BACKLINGS_STACK_SIGNAL", libc::SIGURG.to_string());
+
+    let output = command.output().unwrap();
+
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert!(stdout.contains(" 1 passed"), "{stdout}");
 }

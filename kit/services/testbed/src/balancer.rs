@@ -13,7 +13,7 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard};
 use std::thread;
 
 use blackbox::wire::http::MAX_RESPONSE_BYTES;
-use blackbox::{PATIENCE, lock};
+use blackbox::{PATIENCE, Wait, lock};
 use serde_json::json;
 
 use crate::http::{self, Head};
@@ -98,6 +98,10 @@ impl Balancer {
     pub fn check(&self, name: &str, path: &str) -> bool {
         let index = self.index(name);
         let address = self.shared.lock().backends[index].address;
+        let _wait = Wait::begin(
+            format_args!("a response to GET {path} from {name}"),
+            PATIENCE,
+        );
         let response = minreq::get(format!("http://{address}{path}"))
             .with_header("Connection", "close")
             .with_follow_redirects(false)
@@ -128,6 +132,7 @@ impl Balancer {
     }
 
     fn wait_until(&self, name: &str, condition: impl Fn(&Backend) -> bool) -> bool {
+        let _wait = Wait::begin(format_args!("{name} to finish its requests"), PATIENCE);
         let index = self.index(name);
         let is_pending = |state: &mut State| !condition(&state.backends[index]);
         let (state, changed) = (self.shared.lock(), &self.shared.changed);

@@ -3,7 +3,7 @@
 
 use std::net::SocketAddr;
 
-use blackbox::PATIENCE;
+use blackbox::{PATIENCE, Wait};
 use minreq::Method;
 use serde_json::Value;
 
@@ -12,11 +12,13 @@ pub type Outcome = Result<(u16, String), String>;
 
 /// Sends `GET path` on a new connection.
 pub fn get(address: SocketAddr, path: &str, headers: &[(&str, &str)]) -> Outcome {
+    let _wait = Wait::begin(format_args!("a response to GET {path}"), PATIENCE);
     send(request(Method::Get, address, path, headers))
 }
 
 /// Sends `POST path` with a JSON body on a new connection.
 pub fn post(address: SocketAddr, path: &str, headers: &[(&str, &str)], body: &Value) -> Outcome {
+    let _wait = Wait::begin(format_args!("a response to POST {path}"), PATIENCE);
     let request = request(Method::Post, address, path, headers)
         .with_header("Content-Type", "application/json")
         .with_body(body.to_string());

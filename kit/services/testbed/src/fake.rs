@@ -20,7 +20,7 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{PATIENCE, lock};
+use blackbox::{PATIENCE, Wait, lock, record_received};
 use serde_json::Value;
 
 use crate::audit::Timeline;
@@ -212,8 +212,14 @@ impl Fake {
     /// Passes the calls so far to `check` until it returns a value. Returns `None` if that takes
     /// more than eight seconds.
     pub fn wait_for<T>(&self, mut check: impl FnMut(&[Call]) -> Option<T>) -> Option<T> {
+        let _wait = Wait::begin(format_args!("the expected call to {}", self.name), PATIENCE);
         let mut found = None;
         let is_pending = |state: &mut State| {
+            record_received(|| match state.calls.len() {
+                0 => "no calls".into(),
+                1 => "1 call".into(),
+                count => format!("{count} calls"),
+            });
             found = check(&state.calls);
             found.is_none()
         };

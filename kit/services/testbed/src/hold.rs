@@ -4,7 +4,7 @@ use std::io;
 use std::sync::{Arc, Condvar, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
-use blackbox::lock;
+use blackbox::{Wait, lock};
 
 /// A breakpoint in a proxy. It pauses the first connection that reaches it, and no other.
 ///
@@ -16,6 +16,7 @@ impl Hold {
     /// Waits until a connection is paused. Returns false if none is after `limit`.
     #[must_use]
     pub fn wait(&self, limit: Duration) -> bool {
+        let _wait = Wait::begin("the service to reach the test's breakpoint", limit);
         let Gate { state, changed, .. } = &*self.0;
         let waited = changed.wait_timeout_while(lock(state), limit, |it| *it == State::Armed);
         *waited.unwrap_or_else(PoisonError::into_inner).0 == State::Reached

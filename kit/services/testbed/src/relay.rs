@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{io, thread};
 
-use blackbox::{Port, ServerUrl, lock, poll};
+use blackbox::{Port, ServerUrl, lock, poll_for};
 
 use crate::server::Server;
 
@@ -127,8 +127,14 @@ impl Relay {
                 Server::start(self.port.number(), move |client| accept(client)).ok()
             };
             // A process that is just being started may have inherited the previous listener.
-            *listener =
-                Some(poll(Duration::from_secs(10), listen).expect("the proxy can't listen"));
+            *listener = Some(
+                poll_for(
+                    "the proxy's port to be free",
+                    Duration::from_secs(10),
+                    listen,
+                )
+                .expect("the proxy can't listen"),
+            );
         }
     }
 }

@@ -2,19 +2,36 @@
 
 Python imports this module at startup, because backlings puts it on PYTHONPATH during
 a stage's tests. The format is that of faulthandler, which can't show tasks.
+
+A test that is only slow also asks for the stacks, and may still pass. So the handler
+leaves the service as it was, and imports nothing, because it may interrupt an import.
 """
 
 from __future__ import annotations
 
+import _thread
+import gc
 import os
 import signal
 import sys
 from types import FrameType
 
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from typing import Any
+
 MAX_FRAMES = 100
+
+# The flag of a function's code, whose `f_locals` is a copy before Python 3.13.
+CO_OPTIMIZED = 1
+
+# While this file exists, it receives the stacks, so that they stay out of the log.
+STACKS_FILE = os.environ.get("BACKLINGS_STACKS_FILE", "")
 
 # The parameters through which WSGI and ASGI pass a request.
 REQUEST_VARIABLES = {"environ", "receive"}
+
+requests_for_stacks = 0
 
 
 def thread_frames(frame: FrameType | None) -> list[FrameType]:
@@ -33,11 +50,9 @@ def coroutine_frames(coroutine: object) -> list[FrameType]:
     return frames[:MAX_FRAMES]
 
 
-def is_connection(value: object) -> bool:
-    import socket
-
+def is_connection(value: Any) -> bool:
     # isinstance would evaluate proxies, such as Flask's `request`.
-    if type(value) is not socket.socket:
+    if type(value) is not getattr(sys.modules.get("socket"), "socket", None):
         return type(value).__name__ in ("StreamReader", "StreamWriter")
     try:
         value.getpeername()
@@ -46,8 +61,17 @@ def is_connection(value: object) -> bool:
     return True
 
 
+def local_variables(frame: FrameType) -> dict[str, Any]:
+    snapshot = frame.f_locals
+    variables = dict(snapshot)
+    # The frame keeps this copy, which would keep a discarded socket open.
+    if type(snapshot) is dict and frame.f_code.co_flags & CO_OPTIMIZED:
+        snapshot.clear()
+    return variables
+
+
 def has_connection(frame: FrameType) -> bool:
-    variables = dict(frame.f_locals)
+    variables = local_variables(frame)
     if frame.f_code.co_name != "<module>" and REQUEST_VARIABLES & variables.keys():
         return True
 
@@ -67,20 +91,15 @@ def describe(name: str, frames: list[FrameType]) -> str:
 
 
 def describe_threads(interrupted: FrameType | None) -> list[str]:
-    import threading
-
     others = sys._current_frames()
-    del others[threading.get_ident()]
+    del others[_thread.get_ident()]
     main = describe("Main thread", thread_frames(interrupted))
     return [main, *(describe("Thread", thread_frames(it)) for it in others.values())]
 
 
 def describe_tasks() -> list[str]:
-    import gc
-    import traceback
-
-    asyncio = sys.modules.get("asyncio")
-    if asyncio is None:
+    asyncio, traceback = sys.modules.get("asyncio"), sys.modules.get("traceback")
+    if asyncio is None or traceback is None:
         return []
 
     texts = []
@@ -90,7 +109,8 @@ def describe_tasks() -> list[str]:
             continue
         coroutine = task.get_coro()
         if task.done():
-            if error := task.exception():
+            # Calling `exception()` would keep asyncio from logging the error.
+            if error := task._exception:
                 lines = traceback.format_exception(None, error, error.__traceback__)
                 texts.append("".join(lines))
         elif not getattr(coroutine, "cr_running", False):
@@ -98,15 +118,39 @@ def describe_tasks() -> list[str]:
     return texts
 
 
+def write(text: str) -> None:
+    data = text.encode(errors="replace")
+    try:
+        file = os.open(STACKS_FILE, os.O_WRONLY | os.O_APPEND)
+    except FileNotFoundError:
+        os.write(2, data)
+        return
+
+    try:
+        os.write(file, data)
+    finally:
+        os.close(file)
+
+
 def print_stacks(_number: int, interrupted: FrameType | None) -> None:
-    # Modules are imported only now, so that they don't slow down every start.
-    import contextlib
+    global requests_for_stacks
+    requests_for_stacks += 1
 
     # An exception would be raised in the code that the signal interrupted.
-    with contextlib.suppress(Exception):
+    try:
         texts = describe_threads(interrupted) + describe_tasks()
-        distinct = "".join(dict.fromkeys(texts))
-        os.write(2, f"\n{distinct}".encode(errors="replace"))
+        write("\n" + "".join(dict.fromkeys(texts)))
+    except Exception:
+        return
+
+
+def pause(pause_until_any_signal: Any = signal.pause) -> None:
+    """Replaces `signal.pause`, after which a service usually shuts down."""
+    while True:
+        earlier_requests = requests_for_stacks
+        pause_until_any_signal()
+        if requests_for_stacks == earlier_requests:
+            return
 
 
 def import_shadowed_module() -> None:
@@ -121,4 +165,6 @@ def import_shadowed_module() -> None:
 
 
 signal.signal(signal.SIGURG, print_stacks)
+if STACKS_FILE:
+    signal.pause = pause
 import_shadowed_module()

@@ -12,7 +12,7 @@ use std::mem;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use blackbox::{PATIENCE, lock, poll};
+use blackbox::{PATIENCE, lock, poll_for};
 use testbed::audit::Timeline;
 use testbed::fake::{Fake, Reply};
 
@@ -85,9 +85,11 @@ impl Provider {
 
     /// Waits up to eight seconds for a call that `matches`, and returns the first one.
     pub fn wait_for_attempt(&self, matches: impl Fn(&Attempt) -> bool) -> Option<Attempt> {
-        poll(PATIENCE, || {
-            self.lock().attempts.iter().find(|it| matches(it)).cloned()
-        })
+        poll_for(
+            "the expected call to the payment provider",
+            PATIENCE,
+            || self.lock().attempts.iter().find(|it| matches(it)).cloned(),
+        )
     }
 
     /// Completes the held calls about a payment, even if the caller has given up on them.

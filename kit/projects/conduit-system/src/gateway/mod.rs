@@ -7,7 +7,7 @@ use std::fs;
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::time::Duration;
 
-use blackbox::{Companion, PATIENCE, TempDir, Value, json, poll};
+use blackbox::{Companion, PATIENCE, TempDir, Value, json, poll_for};
 use testbed::balancer::Balancer;
 use testbed::client::{self, Outcome};
 use testbed::registry::Registry;
@@ -112,7 +112,7 @@ impl Gateway {
                 log: Vec::new(),
             })?;
         let ready = process.wait_until_ready().and_then(|()| {
-            let admin = poll(PATIENCE, || {
+            let admin = poll_for("the gateway to listen on admin_port", PATIENCE, || {
                 TcpStream::connect(settings.admin_address()).ok()
             });
             admin.ok_or_else(|| "it doesn't listen on admin_port".into())

@@ -4,7 +4,7 @@ use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 
 use kafkabed::{Broker, Proxy, RawRecord, Record, StoredRecord, Topic};
-use subprocess::{Signal, describe_exit, poll};
+use subprocess::{Signal, describe_exit, poll_silently};
 
 use super::notifier::{Delivery, Notifier, Reply};
 use super::topics::{
@@ -224,7 +224,7 @@ impl Group {
 
     /// Responds to calls for a while, which gives the consumers time to break a rule.
     pub fn run_for(&mut self, duration: Duration) {
-        poll(duration, || {
+        poll_silently(duration, || {
             self.handle_calls();
             None::<()>
         });

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use subprocess::{has_timed_out, poll, record_timeout};
+use subprocess::{has_timed_out, record_received, record_timeout};
 
-use crate::report::fail;
+use crate::report::{fail, poll_until};
 
 /// By default, librdkafka waits up to 10 seconds before it reconnects.
 const PATIENCE: Duration = Duration::from_secs(25);
@@ -20,7 +20,8 @@ pub fn wait_for_kafka<T>(expected: &str, mut attempt: impl FnMut() -> Result<T, 
     } else {
         PATIENCE
     };
-    if let Some(value) = poll(limit, || attempt().ok()) {
+    let check = || attempt().map_err(|actual| record_received(|| actual)).ok();
+    if let Some(value) = poll_until(expected, limit, check) {
         return value;
     }
 
