@@ -91,6 +91,10 @@ impl Log for FileLogger {
 /// doesn't depend on the screen's wording.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Milestone {
+    /// A test's failure, or the evidence of a wait, is shown before the run has ended.
+    FailureShown,
+    /// The current part's own tests have passed, and the earlier parts' tests are running.
+    PartPassShown,
     /// A part has passed for the first time.
     PartPassed,
     /// A stage's own tests have passed, and its regression tests are running.
