@@ -1,62 +1,28 @@
 //! Going on after a stage's own tests, while the earlier stages are tested in the background.
 
-use std::fs::{self, File};
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::fs;
+use std::path::Path;
 
 use rustix::process::Signal;
 
 use super::fixture::export::{export, git};
 use super::fixture::{pass, script, stage_of};
+use super::gate::Gate;
 use crate::support::pty::{Terminal, eventually};
 use crate::support::{TestProject, assert_has, write};
 
 const CHECKING: &str = "Checking two in the background";
 const FAILED: &str = "two failed its check. Press g to go there. Failed: one::names_the_number";
 
-/// A named pipe at which the service stops during the first stage's test.
-struct Gate(PathBuf);
-
-impl Gate {
-    fn new(project: &TestProject) -> Self {
-        // Waiting at the gate counts toward the test's idle timeout.
-        let spec = project
-            .course_dir()
-            .join("exercises/01_basics/one/exercise.toml");
-        append(&spec, "limits = { seconds = 120 }\n");
-
-        let path = project.path().join("gate");
-        assert!(
-            Command::new("mkfifo")
-                .arg(&path)
-                .status()
-                .unwrap()
-                .success()
-        );
-
-        let main = format!(
-            "#!/bin/sh\n[ $BACKLINGS_STAGE = one ] && touch {0}.reached && cat {0}\n. ./names.sh\n",
-            path.display()
-        );
-        write(&project.own("main.sh"), &main);
-        Self(path)
-    }
-
-    fn wait_until_reached(&self) {
-        eventually("the first stage's test", || {
-            self.0.with_extension("reached").exists()
-        });
-    }
-
-    /// Releases the service that is waiting, if any, and every later one.
-    fn open(self) {
-        let _writer = File::options()
-            .read(true)
-            .write(true)
-            .open(&self.0)
-            .unwrap();
-        fs::remove_file(&self.0).unwrap();
-    }
+/// Makes the service stop at a gate during the first stage's test.
+fn gate(project: &TestProject) -> Gate {
+    let gate = Gate::new(project, "one");
+    let main = format!(
+        "#!/bin/sh\n{}. ./names.sh\n",
+        gate.script("[ $BACKLINGS_STAGE = one ]")
+    );
+    write(&project.own("main.sh"), &main);
+    gate
 }
 
 fn append(path: &Path, text: &str) {
@@ -68,14 +34,14 @@ fn save(project: &TestProject, names: &str) {
     write(&project.own("names.sh"), &script(names));
 }
 
-fn watch(project: &TestProject, args: &[&str]) -> Terminal {
+pub(super) fn watch(project: &TestProject, args: &[&str]) -> Terminal {
     Terminal::run(
         &project.workspace(),
         project.command(&[&["watch"], args].concat()),
     )
 }
 
-fn is_waiting(project: &TestProject, stage: &str) -> bool {
+pub(super) fn is_waiting(project: &TestProject, stage: &str) -> bool {
     project
         .unwrapped(&["progress"])
         .contains(&format!("{stage} (waiting for its check)"))
@@ -85,7 +51,7 @@ fn is_waiting(project: &TestProject, stage: &str) -> bool {
 fn waiting_with(names: &str) -> (TestProject, Gate, Terminal) {
     let project = TestProject::with_script_project().unconfined();
     pass(&project, "one", "one");
-    let gate = Gate::new(&project);
+    let gate = gate(&project);
     save(&project, names);
 
     let terminal = watch(&project, &[]);
@@ -243,7 +209,7 @@ fn a_waiting_side_stage_is_checked_once_a_later_stage_has_passed() {
     project.succeed(&["reset", "one", "--language", "sh"]);
     pass(&project, "one", "one");
 
-    let gate = Gate::new(&project);
+    let gate = gate(&project);
     save(&project, "one extra");
     let terminal = watch(&project, &["extra"]);
     terminal.wait_for_text("Checking extra in the background");

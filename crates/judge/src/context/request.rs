@@ -125,6 +125,7 @@ impl<'a> Request<'a> {
         Verdict {
             runner: self.exercise.runner(),
             of_project: self.exercise.edits_project(),
+            of_ticket: self.exercise.is_ticket(),
             parts: self.exercise.parts.clone(),
             filter: self.judge.plan.filter.clone(),
             ..Verdict::empty(&self.exercise.name, self.sources.hash)

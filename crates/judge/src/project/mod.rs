@@ -101,7 +101,7 @@ fn test_once(
     let stage = &request.stage;
 
     let is_resumed = deferral::resume(request, verdict);
-    if selection.has_two_steps() {
+    if !is_resumed && selection.has_two_steps() {
         ticket::test(request, service, verdict)?;
     } else if !is_resumed {
         test_in_order(request, verdict, &|selected, verdict| {

@@ -34,6 +34,8 @@ pub struct Verdict {
     pub runner: Runner,
     /// Whether the tests ran the service in a project.
     pub of_project: bool,
+    /// Whether that project is a ticket's.
+    pub of_ticket: bool,
     /// The exercise's parts.
     pub parts: Parts,
     /// How many of them the learner had passed before this run.

@@ -57,7 +57,7 @@ pub enum Event {
     Open,
     /// The learner's own work in a project now begins at this stage.
     Join,
-    /// A stage passed its own tests and began to wait. This isn't a verdict, so it isn't an attempt.
+    /// A stage or a ticket passed its own tests and began to wait. This isn't a verdict, so it isn't an attempt.
     OwnTestsPassed,
 }
 

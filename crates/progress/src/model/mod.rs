@@ -149,7 +149,7 @@ impl Progress {
         self.done.contains_key(name)
     }
 
-    /// Returns whether a pending stage has passed its own tests, and is waiting for the others.
+    /// Returns whether a pending stage or ticket has passed its own tests, and is waiting for the others.
     pub fn is_waiting(&self, name: &str) -> bool {
         self.waiting_hash(name).is_some()
     }

@@ -19,9 +19,9 @@ pub struct Unfinished {
     /// The number of parts, which is zero if the exercise isn't divided.
     pub parts: usize,
     pub is_on_roadmap: bool,
-    /// Whether it is a stage that only needs its check.
+    /// Whether it is a stage or a ticket that only needs its check.
     pub is_waiting: bool,
-    /// Whether it is a stage whose own tests have passed, but whose check has failed.
+    /// Whether it is a stage or a ticket whose own tests have passed, but whose check has failed.
     pub has_failed_check: bool,
     /// Whether the learner has reset it, and hasn't started it again.
     pub was_reset: bool,

@@ -29,7 +29,7 @@ pub struct Sequence {
     skipped_stages: HashSet<String>,
     /// The exercises that have passed, including those outside the sequence.
     pub done: HashSet<String>,
-    /// The stages that have passed their own tests, and are waiting for the others.
+    /// The stages and tickets that have passed their own tests, and are waiting for the others.
     pub waiting: HashSet<String>,
     /// The number of parts that have passed in each unfinished exercise.
     pub parts: BTreeMap<String, usize>,

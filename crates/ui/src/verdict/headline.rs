@@ -26,7 +26,8 @@ pub fn own_tests_passed(noun: &str, tests: usize, style: &Style) -> String {
 /// Renders the outcome as one line, followed by a second line if there is advice.
 pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
     if verdict.is_provisional() {
-        return vec![own_tests_passed("stage", verdict.passed.len(), style)];
+        let noun = if verdict.of_ticket { "ticket" } else { "stage" };
+        return vec![own_tests_passed(noun, verdict.passed.len(), style)];
     }
 
     let usual_mark = match verdict.kind {

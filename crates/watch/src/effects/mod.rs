@@ -381,17 +381,41 @@ impl EffectRunner {
             return vec![Event::Outdated(Reload::Version)];
         }
 
-        let ticket_notice = match self.resume_ticket(id, item) {
-            Ok(notice) => notice,
-            Err(why) => return vec![Event::Unreadable(why)],
-        };
-        let sources = match self.files.read() {
-            Ok(sources) => sources,
-            Err(why) => {
-                log::info!("run {id} can't start: {why}");
-                return vec![Event::Unreadable(why)];
+        let mut events = Vec::new();
+        if is_arrival {
+            events.extend(self.update_check());
+            if self.may_switch_ticket && self.would_displace_check(item) {
+                self.worker.cancel();
+                // After this, the file watcher doesn't report the unopened ticket as a change.
+                self.files
+                    .read()
+                    .log_error("reading a ticket before it is opened");
+                events.push(Event::StageCheck(CheckEvent::Postponed));
+                return events;
             }
-        };
+        } else if self.checks.is_using(self.exercise(item)) {
+            events.extend(self.checks.stop(CheckEvent::Stopped));
+        }
+
+        match self.start_run(id, item, plan, is_arrival) {
+            Ok(more) => events.extend(more),
+            Err(why) => events.push(Event::Unreadable(why)),
+        }
+        events
+    }
+
+    fn start_run(
+        &mut self,
+        id: u64,
+        item: usize,
+        plan: TestPlan,
+        is_arrival: bool,
+    ) -> Result<Vec<Event>, Notice> {
+        let ticket_notice = self.resume_ticket(id, item)?;
+        let sources = self
+            .files
+            .read()
+            .inspect_err(|why| log::info!("run {id} can't start: {why}"))?;
 
         let mut events = Vec::new();
         if answers::is_untouched(self.working_copy(item), &sources) {
@@ -399,10 +423,9 @@ impl EffectRunner {
         }
         events.push(Event::CodeOffers(Box::new(self.code_offers(item))));
 
-        if is_arrival {
+        if is_arrival && ticket_notice.is_some() {
+            // A ticket that was put aside while it was waiting can be checked again.
             events.extend(self.update_check());
-        } else if self.checks.is_using(self.exercise(item)) {
-            events.extend(self.checks.stop(CheckEvent::Stopped));
         }
         events.extend(self.submit(id, item, sources, plan, is_arrival));
 
@@ -411,7 +434,7 @@ impl EffectRunner {
         events.extend(version.map(|note| Event::Notice(Notice::note(&note))));
         // The judge always uses the course's own tests, regardless of the copy in the workspace.
         events.extend(self.restore_tests(item));
-        events
+        Ok(events)
     }
 
     /// Starts run `id`, unless a stage's check is using the project or has just found the verdict.

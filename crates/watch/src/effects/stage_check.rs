@@ -1,4 +1,5 @@
-//! Checks a waiting stage in the background, while the learner works on the next step.
+//! Checks a waiting stage in the background, while the learner works on the next step. A waiting
+//! ticket is checked in the same way, so "stage" stands for both here.
 //!
 //! The progress says which stages are waiting, and with which code. A check runs whenever suitable code
 //! is on disk, so a restart, an `undo` or another terminal needs no special handling.
@@ -16,6 +17,7 @@ use backlings_study::note::Note;
 use backlings_study::project_note;
 use backlings_workspace::WorkingCopy;
 use backlings_workspace::judging::{self, Occasion};
+use backlings_workspace::projects::TicketRepository;
 
 use super::EffectRunner;
 use crate::options::Presentation;
@@ -112,6 +114,13 @@ impl EffectRunner {
         self.start_check().or(stopped)
     }
 
+    /// Returns whether opening an item would put aside the ticket that is being checked.
+    pub(super) fn would_displace_check(&self, item: usize) -> bool {
+        let exercise = self.exercise(item);
+        let ticket = TicketRepository::new(&self.workspace, self.course(), exercise);
+        self.checks.is_using(exercise) && ticket.is_some_and(|it| it.in_the_way().is_some())
+    }
+
     fn start_check(&mut self) -> Option<Event> {
         if !self.allows_checks() {
             return None;
@@ -144,7 +153,10 @@ impl EffectRunner {
             sources,
             task,
         });
-        Some(Event::StageCheck(CheckEvent::Started(stage.name.clone())))
+        Some(Event::StageCheck(CheckEvent::Started {
+            stage: stage.name.clone(),
+            is_ticket: stage.is_ticket(),
+        }))
     }
 
     /// Turns a report of check `id` into events, unless that check has been stopped.

@@ -1,19 +1,21 @@
-//! Lets the learner go on once a stage's own tests pass, and follows the check of the other tests.
+//! Lets the learner go on once the own tests of a stage or a ticket pass, and follows the check of the
+//! other tests.
 
 use std::sync::Arc;
 
 use backlings_judge::StageScope;
 
-use super::{Effect, Judged, Notice, Overlay, Session, Work};
+use super::{Effect, Judged, Kind, Notice, Overlay, Session, Work};
 
-/// News about the check of a waiting stage.
+/// News about the check of a waiting stage or ticket.
 #[derive(Clone, Debug)]
 pub enum CheckEvent {
-    /// The check of the named stage has started.
-    Started(String),
+    /// The check of the named stage or ticket has started.
+    Started { stage: String, is_ticket: bool },
     /// This many of the earlier stages have passed.
     Progress { done: usize, total: usize },
-    /// The current exercise wasn't judged, because the check is using its project.
+    /// The current exercise wasn't judged, because the check is using its project. A ticket may not
+    /// even be open yet.
     Postponed,
     /// The check has no result, so its stage keeps waiting.
     Stopped,
@@ -27,6 +29,7 @@ pub enum CheckEvent {
 #[derive(Clone, Debug)]
 pub(crate) struct RunningCheck {
     pub(crate) stage: String,
+    pub(crate) is_ticket: bool,
     pub(crate) done: usize,
     /// The number of earlier stages, or 0 until their tests begin.
     pub(crate) total: usize,
@@ -37,7 +40,12 @@ impl Session {
     /// one to check, because that may be the next stage's unfinished work.
     pub(super) fn stage_scope(&self) -> StageScope {
         let item = self.item();
-        let can_pass = item.stage().is_some_and(|it| !it.is_bypassed) && !self.is_done(item);
+        let has_check = match &item.kind {
+            Kind::Stage(stage) => !stage.is_bypassed,
+            Kind::Ticket => true,
+            Kind::Stub | Kind::Incident => false,
+        };
+        let can_pass = has_check && !self.is_done(item);
         let is_looking_back = self.sequence.is_waiting(&item.name) && !self.current.has_new_save;
 
         if can_pass && !is_looking_back {
@@ -49,10 +57,11 @@ impl Session {
 
     pub(super) fn follow_check(&mut self, event: CheckEvent) -> Vec<Effect> {
         match event {
-            CheckEvent::Started(stage) => {
+            CheckEvent::Started { stage, is_ticket } => {
                 self.forget_failed_check(&stage);
                 self.running_check = Some(RunningCheck {
                     stage,
+                    is_ticket,
                     done: 0,
                     total: 0,
                 });
@@ -73,8 +82,9 @@ impl Session {
             }
             CheckEvent::Edited => {
                 self.running_check = None;
-                // The check may notice a save before the file watcher does.
-                if self.current.is_postponed {
+                // The check may notice a save before the file watcher does. Judging a ticket would also
+                // open it, which moves the files that the learner has just changed.
+                if self.current.is_postponed && !self.is_at_ticket() {
                     return self.saved();
                 }
             }
@@ -98,7 +108,18 @@ impl Session {
             && self.sequence.blocked_by(&self.item().name).is_some()
             && self.sequence.needs(&self.item().name, stage)
         {
-            return self.return_to_failed_stage(stage);
+            let reason = format!(
+                "{stage} failed its check, and {} needs it.",
+                self.item().name
+            );
+            return self.return_to_failed_stage(stage, reason);
+        }
+
+        let would_be_put_aside =
+            judged.verdict.of_ticket && self.current.is_postponed && self.is_at_ticket();
+        if !judged.verdict.passed() && would_be_put_aside {
+            let reason = format!("{stage} didn't pass its check, so it stays open.");
+            return self.return_to_failed_stage(stage, reason);
         }
 
         let mut effects = self.judge_postponed();
@@ -118,16 +139,18 @@ impl Session {
         effects
     }
 
-    /// Leaves a stage that can't pass any more, because one that it needs has failed its check.
-    fn return_to_failed_stage(&mut self, stage: &str) -> Vec<Effect> {
-        let left = self.item().name.clone();
+    pub(crate) fn is_at_ticket(&self) -> bool {
+        matches!(self.item().kind, Kind::Ticket)
+    }
+
+    /// Leaves the current exercise, because the one that has failed its check comes first.
+    fn return_to_failed_stage(&mut self, stage: &str, reason: String) -> Vec<Effect> {
         // The learner may be in the middle of a chapter.
         let pager = self.overlay.take_if(|it| matches!(it, Overlay::Pager(_)));
 
         let effects = self.open_exercise(stage.into());
         self.overlay = pager;
-        let text = format!("{stage} failed its check, and {left} needs it.");
-        self.deferred_notice = Some(Notice::warn(text));
+        self.deferred_notice = Some(Notice::warn(reason));
         effects
     }
 

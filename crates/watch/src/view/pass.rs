@@ -142,7 +142,10 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
             )
         }
         None if session.sequence.is_waiting(&session.items[pass.item].name) => {
-            "Only this stage's check is left.".into()
+            format!(
+                "Only this {}'s check is left.",
+                session.items[pass.item].noun()
+            )
         }
         None => "All exercises are done.".into(),
     };

@@ -1,4 +1,4 @@
-//! Renders the check of a waiting stage.
+//! Renders the check of a waiting stage or ticket.
 
 use backlings_judge::Verdict;
 use backlings_ui::{Mark, Style, Tone, sanitize};
@@ -23,7 +23,12 @@ pub(super) fn line(session: &Session) -> Option<String> {
     let check = session.running_check.as_ref()?;
     let mut text = format!("Checking {} in the background", check.stage);
     if check.total > 0 {
-        text += &format!(": earlier stages {}/{}", check.done, check.total);
+        let tested = if check.is_ticket {
+            "the rest of the service"
+        } else {
+            "earlier stages"
+        };
+        text += &format!(": {tested} {}/{}", check.done, check.total);
     }
     Some(session.style.paint(Tone::Dim, text))
 }
@@ -56,17 +61,27 @@ pub(super) fn describe_failure(verdict: &Verdict, instruction: &str) -> String {
     text
 }
 
-/// Explains why the current stage has no verdict, or why a failure may not be its own.
+/// Explains why the current stage or ticket has no verdict, or why a failure may not be its own.
 pub(super) fn remark(session: &Session) -> Option<Notice> {
+    let noun = session.item().noun();
     let is_waiting = session.sequence.is_waiting(&session.item().name);
-    if is_waiting && session.current.is_postponed {
-        let text = "This stage has passed its own tests, and is waiting for its check.";
+    let is_postponed = session.current.is_postponed;
+
+    if is_waiting && is_postponed {
+        let text = format!("This {noun} has passed its own tests, and is waiting for its check.");
         Some(Notice::info(text).press(Action::Next, "to go on"))
-    } else if session.current.is_postponed {
+    } else if is_postponed && session.is_at_ticket() {
+        let text = match session.running_check {
+            Some(_) => "This ticket opens after the check below, which is using its directory.",
+            None => "This ticket isn't open yet, because another one is waiting for its check.",
+        };
+        Some(Notice::info(text).press(Action::Run, "to open it now"))
+    } else if is_postponed {
         let text = "This stage's tests run after the check below, or when you save.";
         Some(Notice::info(text).press(Action::Run, "to run them now"))
     } else if is_waiting {
-        let text = "This stage has passed its own tests before, and is waiting for its check.";
+        let text =
+            format!("This {noun} has passed its own tests before, and is waiting for its check.");
         Some(Notice::info(text))
     } else {
         None

@@ -19,10 +19,12 @@ const POLL_INTERVAL: Duration = Duration::from_millis(25);
 /// Returns whether none of the `files` in `dir` has been saved since Git last wrote its index, as it
 /// does at the end of a checkout, a stash or a merge. This runs on every save, so it starts no process.
 pub(crate) fn wrote_last(workspace: &Workspace, dir: &Path, files: &[File]) -> bool {
-    let Some(git_dir) = git_dir(workspace) else {
-        return false;
-    };
-    wait_for_git(&git_dir);
+    git_dir(workspace).is_some_and(|git_dir| wrote_last_in(&git_dir, dir, files))
+}
+
+/// Like [`wrote_last`], for a repository other than the workspace's.
+pub(crate) fn wrote_last_in(git_dir: &Path, dir: &Path, files: &[File]) -> bool {
+    wait_for_git(git_dir);
     let Some(indexed) = modified(&git_dir.join("index")) else {
         return false;
     };

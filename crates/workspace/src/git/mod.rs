@@ -15,7 +15,7 @@ pub use repository::{
     should_offer_repository,
 };
 
-pub(crate) use checkout::wrote_last;
+pub(crate) use checkout::{wrote_last, wrote_last_in};
 pub(crate) use conflicts::{Conflicts, Side};
 pub(crate) use ignore_files::IgnoreFiles;
 pub(crate) use repository::create_repository_if_needed;

@@ -33,7 +33,7 @@ pub enum Occasion {
     Change,
     /// Watch mode arrived at the exercise, or ran its tests again.
     Looking,
-    /// Watch mode checked a waiting stage in the background.
+    /// Watch mode checked a waiting stage or ticket in the background.
     Check,
 }
 
@@ -79,7 +79,7 @@ pub fn record(
 
     // A change to the history could keep Git from popping a stash or leaving an old commit.
     let dir = copy.workspace.project_dir(exercise);
-    let ends_wait = ends_wait(copy, verdict, occasion, store.progress());
+    let ends_wait = ends_wait(copy, verdict, sources, occasion, store.progress());
     if occasion != Occasion::Attempt && git::wrote_last(copy.workspace, &dir, &sources.files) {
         if !ends_wait && !is_news(exercise, verdict, store.progress()) {
             return recorded;
@@ -138,7 +138,7 @@ fn counts(
     if verdict.is_provisional() {
         return !progress.is_done(&exercise.name);
     }
-    if ends_wait(copy, verdict, occasion, progress) {
+    if ends_wait(copy, verdict, sources, occasion, progress) {
         return true;
     }
 
@@ -146,10 +146,11 @@ fn counts(
         && (verdict.passed() || !answers::is_untouched(copy, sources))
 }
 
-/// Returns whether a waiting stage has failed.
+/// Returns whether a waiting stage or ticket has failed.
 fn ends_wait(
     copy: WorkingCopy<'_>,
     verdict: &Verdict,
+    sources: &Sources,
     occasion: Occasion,
     progress: &Progress,
 ) -> bool {
@@ -157,8 +158,7 @@ fn ends_wait(
         return false;
     }
 
-    let hash = verdict.hash.to_string();
-    occasion == Occasion::Check || is_finished_code(copy.course, progress, copy.exercise, &hash)
+    occasion == Occasion::Check || is_finished_code(copy, progress, sources)
 }
 
 fn is_news(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool {
@@ -197,7 +197,7 @@ fn store_verdict(
         exercises: &copy.answered(),
     };
 
-    if ends_wait(copy, verdict, occasion, store.progress()) {
+    if ends_wait(copy, verdict, sources, occasion, store.progress()) {
         projects::end_wait(copy.course, name, store)?;
     }
     if !verdict.passed() {
@@ -235,8 +235,8 @@ fn record_later_reference(copy: WorkingCopy<'_>, store: &mut Store) -> Result<bo
     Ok(true)
 }
 
-/// Makes a stage wait for its check, and advances to the next exercise. Returns a warning if the code
-/// couldn't be kept.
+/// Makes a stage or a ticket wait for its check, and advances to the next exercise. Returns a warning if
+/// the code couldn't be kept.
 fn record_provisional_pass(
     copy: WorkingCopy<'_>,
     verdict: &Verdict,
@@ -342,9 +342,9 @@ fn record_failure(
         store.record(&entry)?;
     }
 
-    // A command runs a stage's own tests and its check at once.
+    // A command runs the own tests of a stage or a ticket and its check at once.
     let stage = copy.exercise;
-    if verdict.passed_own_tests && stage.is_stage() && !store.progress().is_done(&stage.name) {
+    if verdict.passed_own_tests && !store.progress().is_done(&stage.name) {
         record_own_parts(stage, &hash, code, store)?;
         store.record(&Entry::event(
             Timestamp::now(),

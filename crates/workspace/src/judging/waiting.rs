@@ -1,14 +1,14 @@
-//! Decides when a stage that has passed its own tests can get the rest of them.
+//! Decides when a stage or a ticket that has passed its own tests can get the rest of them.
 
 use backlings_course::{Course, Exercise};
 use backlings_judge::{Sources, unavailable};
 use backlings_progress::Progress;
 use backlings_study::Sequence;
 
-use crate::Workspace;
+use crate::{WorkingCopy, Workspace, git};
 
-/// Returns the waiting stages that can be checked with the code that is on disk, along with that
-/// code. Later stages come first, because their pass also completes the earlier ones.
+/// Returns the waiting stages and tickets that can be checked with the code that is on disk, along with
+/// that code. Later stages come first, because their pass also completes the earlier ones.
 pub fn stages_to_check<'c>(
     workspace: &Workspace,
     course: &'c Course,
@@ -19,7 +19,11 @@ pub fn stages_to_check<'c>(
         if progress.is_waiting(&stage.name)
             && unavailable(stage).is_none()
             && let Ok(sources) = Sources::read(workspace.root(), stage)
-            && is_finished_code(course, progress, stage, &sources.hash.to_string())
+            && is_finished_code(
+                WorkingCopy::new(workspace, course, stage),
+                progress,
+                &sources,
+            )
         {
             stages.push((stage, sources));
         }
@@ -27,19 +31,29 @@ pub fn stages_to_check<'c>(
     stages
 }
 
-/// Returns whether a verdict on the code with this hash decides a waiting stage.
+/// Returns whether a verdict on this code decides a waiting stage or ticket.
 ///
 /// Any other code than what passed the stage's own tests may be a later stage's half-written work, unless
 /// the learner has no later stage left. No later stage runs a side stage's tests, so a side stage also
 /// accepts the code with which such a stage has passed.
+///
+/// A ticket accepts the learner's later edits, but not what Git has checked out in its repository. Their
+/// fix may be in a stash or on another branch while they look at the original code.
 pub(super) fn is_finished_code(
-    course: &Course,
+    copy: WorkingCopy<'_>,
     progress: &Progress,
-    stage: &Exercise,
-    hash: &str,
+    sources: &Sources,
 ) -> bool {
-    if progress.waiting_hash(&stage.name) == Some(hash) {
+    let course = copy.course;
+    let stage = copy.exercise;
+
+    let hash = sources.hash.to_string();
+    if progress.waiting_hash(&stage.name) == Some(&hash) {
         return true;
+    }
+    if stage.is_ticket() {
+        let dir = copy.workspace.project_dir(stage);
+        return !git::wrote_last_in(&dir.join(".git"), &dir, &sources.files);
     }
     if !stage.is_side_stage() {
         return !has_later_stage_left(course, progress, stage);

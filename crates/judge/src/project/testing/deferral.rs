@@ -1,5 +1,5 @@
-//! Splits a stage's run in two, so that the learner only waits for its own tests. The soak tests and
-//! the earlier stages' tests are deferred to a run in the background.
+//! Splits the run of a stage or a ticket in two, so that the learner only waits for its own tests. The
+//! soak tests and the regression tests are deferred to a run in the background.
 
 use super::failed_stages::FailedStages;
 use super::regressions::test_stages;
@@ -8,11 +8,11 @@ use crate::project::exercise::StageRequest;
 use crate::project::service::Service;
 use crate::{JudgeError, StageScope, Verdict};
 
-/// Returns whether the run can end with this verdict of the stage's own tests.
+/// Returns whether the run can end with this verdict of the exercise's own tests.
 pub(crate) fn applies(request: &StageRequest<'_>, verdict: &Verdict) -> bool {
     let stage = &request.stage;
     let is_wanted = request.judge.plan.stage_scope == StageScope::OwnTests;
-    if !is_wanted || !stage.is_stage() || !verdict.passed() || verdict.filter.is_some() {
+    if !is_wanted || !verdict.passed() || verdict.filter.is_some() {
         return false;
     }
 

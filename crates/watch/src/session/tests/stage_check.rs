@@ -22,7 +22,10 @@ fn waiting(done: &[bool], advance: bool) -> TestSession {
     let mut pass = verdict(VerdictKind::Passed, "v");
     pass.has_deferred_tests = true;
     play.judgement(Some(pass), None);
-    play.event(Event::StageCheck(CheckEvent::Started("a".into())));
+    play.event(Event::StageCheck(CheckEvent::Started {
+        stage: "a".into(),
+        is_ticket: false,
+    }));
     play
 }
 
