@@ -87,8 +87,8 @@ impl Log for FileLogger {
     fn flush(&self) {}
 }
 
-/// A result that watch mode has put on the screen. `dev bench` waits for these in the log, so that it
-/// doesn't depend on the screen's wording.
+/// A step of a run, or a result that watch mode has put on the screen. `dev bench` waits for these in the
+/// log, so that it doesn't depend on the screen's wording.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Milestone {
     /// A test's failure, or the evidence of a wait, is shown before the run has ended.
@@ -101,6 +101,10 @@ pub enum Milestone {
     OwnTestsPassed,
     /// A run has ended.
     Verdict,
+    /// A project's own build command is about to run.
+    BuildStarted,
+    /// That build has ended.
+    BuildEnded,
 }
 
 impl Milestone {

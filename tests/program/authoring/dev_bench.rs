@@ -120,7 +120,7 @@ fn slow_a_project_benchmark_ignores_the_toolchain_file_of_a_dependency() {
     // `cargo test` sets this, and it overrides every toolchain file.
     let output = bench.env_remove("RUSTUP_TOOLCHAIN").output().unwrap();
     let text = stdout(&output) + &stderr(&output);
-    assert_has(&text, "one, later than cargo build");
+    assert_has(&text, "all stages, going on");
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn has_a_manifest() {
 }
 "#;
     let report = benchmark_stage_in_two_parts(test, "has_a_manifest");
-    assert_has(&report, "one, later than cargo build");
+    assert_has(&report, "one, part 2: first failure");
 }
 
 #[test]
@@ -153,7 +153,32 @@ fn waits_until_the_first_part_is_recorded() {
 }
 "#;
     let report = benchmark_stage_in_two_parts(test, "names_the_number");
-    assert_has(&report, "one, later than cargo build");
+    assert_has(&report, "all stages, going on");
+}
+
+#[test]
+#[ignore = "slow tier"]
+fn slow_a_project_benchmark_reports_each_of_the_chosen_stages() {
+    let project = TestProject::course(&[]);
+    project.write_project_course();
+
+    let mut bench = project.command(&["--track", "track", "dev", "bench", "--quick"]);
+    bench.args(["--project", "counter", "--stages", "one", "three"]);
+    let output = bench.args(["--language", "rust"]).output().unwrap();
+
+    let report = stdout(&output) + &stderr(&output);
+    for line in [
+        "one, part 1: ",
+        "three, part 1: ",
+        "so far",
+        "  without the build",
+    ] {
+        assert_has(&report, line);
+    }
+    assert!(
+        !report.contains("two") && !report.contains("could not"),
+        "{report}"
+    );
 }
 
 /// Adds `test` to a stage, makes the test named `first_part` its first part, and returns what the

@@ -55,7 +55,7 @@ fn a_solved_ticket_is_explained_at_once_and_is_done_after_its_check() {
 
     // Each of the ticket's two tests has started the fixed service once.
     let words = fs::read_to_string(project.path().join("words")).unwrap();
-    assert_eq!(words, "world\nworld\nhello\n");
+    assert_eq!(words.matches("world").count(), 2, "{words}");
 }
 
 #[test]

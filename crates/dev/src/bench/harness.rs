@@ -16,14 +16,15 @@ use backlings_workspace::Workspace;
 use tempfile::{NamedTempFile, TempDir};
 
 use super::fixture;
+use super::timeline::Timeline;
 use crate::pty::Terminal;
 
 /// How long a result may take, including the first build of the dependencies.
-pub(super) const PATIENCE: Duration = Duration::from_secs(30 * 60);
+const PATIENCE: Duration = Duration::from_secs(30 * 60);
 /// The polling interval for a time in milliseconds.
-pub(super) const FINE: Duration = Duration::from_millis(5);
+const FINE: Duration = Duration::from_millis(5);
 /// The polling interval for a time in seconds.
-const COARSE: Duration = Duration::from_millis(100);
+pub(super) const COARSE: Duration = Duration::from_millis(100);
 
 /// Yields the stages that can run on this machine. Tells `on` that each is next, or why it is skipped.
 pub(super) fn runnable<'a>(
@@ -62,7 +63,7 @@ pub(super) struct Harness<'a> {
     pub(super) program: &'a Path,
     pub(super) course: &'a Course,
     pub(super) workspace: Workspace,
-    pub(super) temp_dir: TempDir,
+    _temp_dir: TempDir,
 }
 
 impl<'a> Harness<'a> {
@@ -74,7 +75,7 @@ impl<'a> Harness<'a> {
             program,
             course,
             workspace: fixture::workspace(&temp_dir.path().join("workspace"), course)?,
-            temp_dir,
+            _temp_dir: temp_dir,
         };
 
         harness.store()?.update(|progress| {
@@ -97,7 +98,7 @@ impl<'a> Harness<'a> {
     /// Starts watch mode, and waits for its first verdict.
     pub(super) fn watch(&self, stage: &Exercise) -> anyhow::Result<WatchedStage> {
         let mut watched = WatchedStage::spawn(self.program, &self.workspace, stage)?;
-        watched.wait_for(Milestone::Verdict, 1, FINE, |_| {})?;
+        watched.wait_for_first_verdict(|_| {})?;
         Ok(watched)
     }
 }
@@ -132,7 +133,7 @@ impl WatchedStage {
     /// Waits for the first verdict, and returns when `text` appeared on the screen before it.
     pub(super) fn time_text(&mut self, text: &str) -> anyhow::Result<Option<Instant>> {
         let mut shown_at = None;
-        self.wait_for(Milestone::Verdict, 1, COARSE, |terminal| {
+        self.wait_for_first_verdict(|terminal| {
             if shown_at.is_none() && terminal.has_shown(text) {
                 shown_at = Some(Instant::now());
             }
@@ -140,22 +141,19 @@ impl WatchedStage {
         Ok(shown_at)
     }
 
-    /// Saves, waits for the verdict, and returns how long it took to reach `milestone` on the way.
-    pub(super) fn time_save(
+    /// Saves, and follows the run until it reaches one of the `endings`.
+    pub(super) fn follow_save(
         &mut self,
-        milestone: Milestone,
+        endings: &[Milestone],
         save: impl FnOnce() -> std::io::Result<()>,
-    ) -> anyhow::Result<Duration> {
-        let earlier_verdicts = self.count(Milestone::Verdict)?;
-        let earlier_milestones = self.count(milestone)?;
-
-        let start = Instant::now();
+    ) -> anyhow::Result<Timeline> {
+        let mut timeline = Timeline::start(self.log.path())?;
         save()?;
-        self.wait_for(milestone, earlier_milestones + 1, FINE, |_| {})?;
-        let time = start.elapsed();
-
-        self.wait_for(Milestone::Verdict, earlier_verdicts + 1, FINE, |_| {})?;
-        Ok(time)
+        self.wait_until(FINE, |_| {
+            timeline.update()?;
+            Ok(timeline.earliest(endings).is_some())
+        })?;
+        Ok(timeline)
     }
 
     /// Quits, and waits for the process. Its CPU time and that of its servers only count after that.
@@ -171,26 +169,33 @@ impl WatchedStage {
         Ok(())
     }
 
-    fn count(&self, milestone: Milestone) -> anyhow::Result<usize> {
-        Ok(milestone.count_in(&fs::read_to_string(self.log.path())?))
-    }
-
-    /// Waits until watch mode has reached `milestone` this many times in all.
-    fn wait_for(
+    /// Waits until the first run has ended, and calls `meanwhile` before each pause.
+    fn wait_for_first_verdict(
         &mut self,
-        milestone: Milestone,
-        times: usize,
-        interval: Duration,
         mut meanwhile: impl FnMut(&Terminal),
     ) -> anyhow::Result<()> {
-        let failure = format!("watch mode didn't reach {milestone:?} on {}", self.stage);
+        let log = self.log.path().to_owned();
+        self.wait_until(COARSE, |terminal| {
+            if Milestone::Verdict.count_in(&fs::read_to_string(&log)?) > 0 {
+                return Ok(true);
+            }
+            meanwhile(terminal);
+            Ok(false)
+        })
+    }
+
+    fn wait_until(
+        &mut self,
+        interval: Duration,
+        mut has_result: impl FnMut(&Terminal) -> anyhow::Result<bool>,
+    ) -> anyhow::Result<()> {
+        let failure = format!("watch mode didn't reach a result on {}", self.stage);
         let is_reached = poll(interval, PATIENCE, || {
-            if self.count(milestone)? >= times {
+            if has_result(&self.terminal)? {
                 return Ok(true);
             }
 
             ensure!(self.terminal.is_running()?, "{failure}");
-            meanwhile(&self.terminal);
             Ok(false)
         })?;
         ensure!(is_reached, "{failure}");

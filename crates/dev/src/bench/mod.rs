@@ -1,7 +1,7 @@
 //! Benchmarks that check whether backlings meets its performance targets on this machine.
 //!
 //! Wall-clock times are noisy on a busy machine, so measurements that are compared with each other
-//! are interleaved, and each result is the median and p95 of many samples.
+//! are interleaved, and each result is the median and a high percentile of many samples.
 
 pub mod commands;
 mod comparison;
@@ -26,6 +26,8 @@ pub mod parts;
 pub mod project;
 #[cfg(unix)]
 mod rustlings;
+#[cfg(unix)]
+mod timeline;
 #[cfg(unix)]
 mod watch;
 #[cfg(unix)]

@@ -147,7 +147,9 @@ fn time_saves(harness: &Harness<'_>, stage: &Exercise, runs: usize) -> anyhow::R
         store.update(|progress| progress.parts.clear())?;
         std::thread::sleep(PROGRESS_POLL);
 
-        times.push_time(watched.time_save(Milestone::PartPassed, || save(harness, stage))?);
+        let timeline = watched.follow_save(&[Milestone::Verdict], || save(harness, stage))?;
+        let time = timeline.earliest(&[Milestone::PartPassShown, Milestone::PartPassed]);
+        times.push_time(time.context("watch mode didn't announce the pass of part 1")?);
     }
 
     watched.quit()?;

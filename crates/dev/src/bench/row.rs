@@ -16,6 +16,9 @@ pub struct Row {
     pub unit: &'static str,
     /// The median, or the value itself for a single measurement.
     pub value: f64,
+    /// The 90th percentile, for a measurement that is reported with it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub p90: Option<f64>,
     /// The 95th percentile.
     pub p95: Option<f64>,
     /// The number of samples.
@@ -24,7 +27,10 @@ pub struct Row {
     pub bar: Option<f64>,
     /// Whether the target applies to the p95 instead of the median.
     pub bar_of_p95: bool,
-    /// Whether the target is met, or `None` if there is no target.
+    /// A second target, for the p90.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub p90_bar: Option<f64>,
+    /// Whether the targets are met, or `None` if there is no target.
     pub holds: Option<bool>,
 }
 
@@ -35,10 +41,12 @@ impl Row {
             label: name.to_string(),
             unit,
             value,
+            p90: None,
             p95: None,
             samples: 1,
             bar: None,
             bar_of_p95: false,
+            p90_bar: None,
             holds: None,
         }
     }
@@ -49,6 +57,23 @@ impl Row {
             samples: samples.len(),
             ..Self::number(name, unit, samples.median())
         }
+    }
+
+    #[cfg(unix)]
+    pub(super) fn with_p90(name: &str, unit: &'static str, samples: &Samples) -> Self {
+        Self {
+            p90: Some(samples.p90()),
+            ..Self::samples(name, unit, samples)
+        }
+    }
+
+    /// Adds a target to that of the median.
+    #[cfg(unix)]
+    pub(super) fn and_p90_at_most(mut self, bar: f64) -> Self {
+        let is_met = self.p90.is_some_and(|p90| p90 <= bar);
+        self.p90_bar = Some(bar);
+        self.holds = Some(is_met && self.holds != Some(false));
+        self
     }
 
     pub(super) fn labeled(mut self, label: impl Into<String>) -> Self {

@@ -24,6 +24,10 @@ impl Samples {
         self.percentile(50)
     }
 
+    pub(super) fn p90(&self) -> f64 {
+        self.percentile(90)
+    }
+
     pub(super) fn p95(&self) -> f64 {
         self.percentile(95)
     }

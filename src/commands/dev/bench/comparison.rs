@@ -31,9 +31,10 @@ pub(super) struct ComparisonOptions {
 }
 
 impl ComparisonOptions {
+    /// Returns whether an option selects the whole runs of a project's stages.
     #[cfg(unix)]
-    pub(super) fn is_any_given(&self) -> bool {
-        self.language.is_some() || self.against.is_some() || self.keep.is_some()
+    pub(super) fn asks_for_whole_runs(&self) -> bool {
+        self.against.is_some() || self.keep.is_some()
     }
 
     /// Runs a benchmark in the directory to keep, or else in a temporary one.

@@ -6,6 +6,7 @@ mod sample;
 use std::path::Path;
 
 use backlings_base::exit::Exit;
+use backlings_base::logging::LogError;
 use backlings_dev::bench::sample::SampleReport;
 use backlings_dev::bench::{self, Plan, Row};
 use backlings_ui::table::{Column, Table};
@@ -26,12 +27,12 @@ pub struct Options {
     /// Time everyday commands in a new workspace, and with 50 MB of history
     #[arg(long)]
     commands: bool,
-    /// Time each stage of this project in watch mode, next to a plain `cargo build`; with `--language`,
-    /// `--against` or `--keep`, time whole runs of its reference instead
-    #[arg(long, value_name = "NAME")]
-    project: Option<String>,
-    /// Only time the project's stages that match this filter, such as `roadmap=senior`
-    #[arg(long, value_name = "FILTER", requires = "project")]
+    /// Time a failing and a passing save in each part of these projects' stages; with `--against` or
+    /// `--keep`, time whole runs of their references instead
+    #[arg(long, value_name = "NAME", num_args = 1..)]
+    project: Vec<String>,
+    /// Only time the stages that match these filters, such as `roadmap=senior` or a list of names
+    #[arg(long, value_name = "FILTER", num_args = 1.., requires = "project")]
     stages: Vec<String>,
     /// Time the pass of each stage's first part instead, next to that part's tests alone
     #[arg(long, requires = "project")]
@@ -61,10 +62,19 @@ struct Bench {
 pub(super) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
     let format = options.format.format;
     let bar = progress_bar(0, format);
-    let results = measure(global, options, &mut |what| {
+    let mut on_progress = |what: &str| {
         bar.tick();
         bar.set_message(what.to_string());
-    });
+    };
+    let mut on_result = |line: &str| match format {
+        Format::Text => {
+            bar.suspend(|| output::lines([line]))
+                .log_error("printing a result");
+        }
+        Format::Json => output::note(line),
+    };
+
+    let results = measure(global, options, &mut on_progress, &mut on_result);
     bar.finish_and_clear();
 
     let results = results?;
@@ -82,6 +92,7 @@ fn measure(
     global: &Global,
     options: &Options,
     on_progress: &mut dyn FnMut(&str),
+    on_result: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Bench> {
     // Benchmark the running executable, so the results describe this exact build.
     let program = std::env::current_exe()?;
@@ -93,8 +104,8 @@ fn measure(
 
     let mut rows = Vec::new();
     let mut sample = None;
-    if let Some(name) = &options.project {
-        rows = measure_project(global, &program, name, options, on_progress)?;
+    if !options.project.is_empty() {
+        rows = measure_projects(global, &program, options, on_progress, on_result)?;
     } else if let Some(plan) = options.sample.plan(options.quick, &options.comparison) {
         let mut course = load_course::from_options(global)?;
         course.select_languages(|_| plan.language);
@@ -123,18 +134,23 @@ fn measure(
 }
 
 #[cfg(unix)]
-fn measure_project(
+fn measure_projects(
     global: &Global,
     program: &Path,
-    name: &str,
     options: &Options,
     on_progress: &mut dyn FnMut(&str),
+    on_result: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
     use backlings_base::exit::bail_usage;
     use backlings_course::{Filter, Status};
 
     let course = load_course::from_options(global)?;
-    let (_, mut stages) = crate::commands::shared::project::named(&course, name)?;
+    let mut stages = Vec::new();
+    for name in &options.project {
+        let (_, of_project) = crate::commands::shared::project::named(&course, name)?;
+        stages.extend(of_project);
+    }
+
     let filter = Filter::parse(&options.stages, &course)?;
     stages.retain(|stage| filter.matches(stage, Status::Pending));
     if stages.is_empty() {
@@ -146,7 +162,7 @@ fn measure_project(
     if options.parts {
         return bench::parts::measure(program, &course, &stages, runs, on_progress);
     }
-    if options.comparison.is_any_given() {
+    if options.comparison.asks_for_whole_runs() {
         return options.comparison.run(program, &course, |comparison| {
             if options.prepare {
                 bench::whole_run::prepare(comparison, &stages, on_progress)?;
@@ -155,26 +171,35 @@ fn measure_project(
             bench::whole_run::measure(comparison, &stages, runs, on_progress)
         });
     }
-    bench::project::measure(program, &course, &stages, runs, on_progress)
+
+    let subject = bench::project::Subject {
+        course: &course,
+        stages: &stages,
+        language: options.comparison.language.unwrap_or_default(),
+        failing_saves: runs,
+    };
+    bench::project::measure(program, &subject, on_progress, on_result)
 }
 
 #[cfg(not(unix))]
-fn measure_project(
+fn measure_projects(
     _: &Global,
     _: &Path,
-    _: &str,
     _: &Options,
+    _: &mut dyn FnMut(&str),
     _: &mut dyn FnMut(&str),
 ) -> anyhow::Result<Vec<Row>> {
     anyhow::bail!("projects don't run on Windows; run this benchmark in WSL")
 }
 
 fn lines(rows: &[Row], style: &Style) -> Vec<String> {
+    let has_p90 = rows.iter().any(|row| row.p90.is_some());
+    let percentile = if has_p90 { "p90" } else { "p95" };
     let mut table = Table::new([
         ("", Column::Left),
         ("", Column::Left),
         ("median", Column::Right),
-        ("p95", Column::Right),
+        (percentile, Column::Right),
         ("target", Column::Right),
         ("", Column::Left),
     ]);
@@ -185,17 +210,18 @@ fn lines(rows: &[Row], style: &Style) -> Vec<String> {
             Some(false) => style.sign(Mark::Failed),
             None => String::new(),
         };
-        let target = match row.bar {
-            Some(bar) if row.bar_of_p95 => format!("p95 {bar}"),
-            Some(bar) => bar.to_string(),
-            None => String::new(),
+        let target = match (row.bar, row.p90_bar) {
+            (Some(bar), Some(p90_bar)) => format!("{bar}, p90 {p90_bar}"),
+            (Some(bar), None) if row.bar_of_p95 => format!("p95 {bar}"),
+            (Some(bar), None) => bar.to_string(),
+            (None, _) => String::new(),
         };
         let number = |value: f64| format!("{value:.2}");
         table.row([
             mark,
             row.label.clone(),
             number(row.value),
-            row.p95.map_or_else(String::new, number),
+            row.p90.or(row.p95).map_or_else(String::new, number),
             target,
             row.unit.to_string(),
         ]);

@@ -18,6 +18,7 @@ pub(crate) mod triage;
 use std::path::PathBuf;
 use std::time::Instant;
 
+use backlings_base::logging::Milestone;
 use backlings_base::paths;
 use backlings_course::project::config::{CONFIG, ProjectConfig};
 
@@ -228,8 +229,10 @@ fn run_build(
         }
         Progress::Compiled { .. } => request.report(JudgeStep::Compiling),
     };
+    Milestone::BuildStarted.log();
     let result =
         build.on_current_files(lock, &mut |build| build.run(request.cancel, &mut report))?;
+    Milestone::BuildEnded.log();
 
     if was_blocked {
         verdict.notes.push(
