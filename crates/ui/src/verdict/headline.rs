@@ -32,7 +32,8 @@ pub fn part_tests_passed(number: usize, style: &Style) -> String {
 /// Renders the outcome as one line, followed by a second line if there is advice.
 pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
     if verdict.is_provisional() {
-        return vec![own_tests_passed("stage", verdict.own_tests_passed(), style)];
+        let noun = if verdict.of_ticket { "ticket" } else { "stage" };
+        return vec![own_tests_passed(noun, verdict.own_tests_passed(), style)];
     }
 
     let usual_mark = match verdict.kind {
