@@ -105,6 +105,26 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_kits_examples_are_understood() {
+        let examples = include_str!("../../../../kit/testing/test-events/examples.jsonl");
+        let dir = tempfile::tempdir().unwrap();
+        let path = dir.path().join("events");
+        let mut events = KitEvents::create(&path).unwrap();
+        for line in examples.lines() {
+            serde_json::from_str::<Event>(line).unwrap();
+        }
+
+        std::fs::write(&path, examples).unwrap();
+        events.update(&str::to_string);
+
+        let waits = Vec::from_iter(events.waits().map(|(_, wait)| wait));
+        assert_eq!(waits.len(), 2);
+        assert_eq!(waits[0].received.as_deref(), Some("\"+PONG\""));
+        assert_eq!(waits[0].cpu_use, Some(CpuUse::Idle));
+        assert_eq!(waits[1].test, None);
+    }
+
+    #[test]
     fn a_wait_lasts_from_its_whole_line_until_its_end() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("events");
