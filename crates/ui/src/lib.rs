@@ -8,6 +8,7 @@ pub mod complexity;
 pub mod dashboard;
 pub mod diff;
 pub mod editor;
+mod finding;
 pub mod html;
 pub mod invocation;
 pub mod keyboard;

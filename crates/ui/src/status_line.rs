@@ -2,17 +2,22 @@
 
 use std::cell::{Cell, RefCell};
 use std::collections::HashSet;
+use std::fmt;
 use std::io::{self, Write};
 use std::mem::{Discriminant, discriminant};
+use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use backlings_base::sync::lock;
 use backlings_judge::{Dependent, JudgeStep};
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
 
-use crate::{Style, output, verdict};
+use crate::finding::Finding;
 
-/// The verdict repeats the first failure in full.
-const FINDING_ROWS: usize = 6;
+/// The rows for a finding below the spinner, which can only be erased while they are on the screen.
+const TERMINAL_ROWS: usize = 8;
+/// The rows for a finding in a pipe, where the verdict repeats a failure in full.
+const PIPE_ROWS: usize = 4;
 
 /// A spinner on stderr, hidden if stderr is not a terminal.
 pub struct StepLine {
@@ -22,8 +27,7 @@ pub struct StepLine {
     /// The kind of step that was last printed, and when.
     last: Cell<Option<(Discriminant<JudgeStep>, Instant)>>,
     printed: RefCell<HashSet<String>>,
-    has_failure: Cell<bool>,
-    has_wait: Cell<bool>,
+    finding: Arc<Mutex<Finding>>,
 }
 
 impl StepLine {
@@ -32,17 +36,25 @@ impl StepLine {
 
     pub fn stderr() -> Self {
         let bar = ProgressBar::with_draw_target(None, ProgressDrawTarget::stderr());
-        if let Ok(style) = ProgressStyle::with_template("{spinner} {msg}") {
-            bar.set_style(style);
+        let finding = Arc::new(Mutex::new(Finding::None));
+
+        let shown = Arc::clone(&finding);
+        let write_finding = move |_: &ProgressState, out: &mut dyn fmt::Write| {
+            for line in lock(&shown).lines(TERMINAL_ROWS) {
+                let _ = write!(out, "\n{line}");
+            }
+        };
+        if let Ok(style) = ProgressStyle::with_template("{spinner} {msg}{finding}") {
+            bar.set_style(style.with_key("finding", write_finding));
         }
+
         Self {
             bar,
             announces_builds: false,
             announces_steps: false,
             last: Cell::default(),
             printed: RefCell::default(),
-            has_failure: Cell::default(),
-            has_wait: Cell::default(),
+            finding,
         }
     }
 
@@ -59,38 +71,22 @@ impl StepLine {
     }
 
     pub fn show(&self, step: &JudgeStep) {
-        if self.announces_steps {
-            self.print_findings(step);
-        }
         if !step.is_finding() {
             self.announce(step);
             self.show_text(describe(step));
+        } else if self.announces_steps {
+            self.show_finding(step);
         }
     }
 
-    /// Prints a run's first failure, and before that a part's pass or the evidence of a wait.
-    fn print_findings(&self, step: &JudgeStep) {
-        if self.has_failure.get() {
-            return;
+    /// Puts a finding below the spinner, until the verdict replaces it. A pipe gets it at once.
+    fn show_finding(&self, step: &JudgeStep) {
+        let mut finding = lock(&self.finding);
+        let is_new = finding.update(step);
+        if is_new && self.bar.is_hidden() {
+            // The run goes on even if nobody is reading its progress.
+            let _ = writeln!(io::stderr(), "{}", finding.lines(PIPE_ROWS).join("\n"));
         }
-
-        let style = &Style::stderr();
-        let width = output::columns().unwrap_or(usize::MAX);
-        let lines = match step {
-            JudgeStep::Failed(failure) => {
-                self.has_failure.set(true);
-                verdict::failure(failure, width, Some(FINDING_ROWS), style)
-            }
-            JudgeStep::TestWaiting(Some(wait)) if !self.has_wait.replace(true) => {
-                verdict::wait(wait, wait.remaining, width, None, style)
-            }
-            JudgeStep::OpenPartPassed(number) => vec![verdict::part_tests_passed(*number, style)],
-            _ => return,
-        };
-
-        // The run goes on even if nobody is reading its progress.
-        let print = || writeln!(io::stderr(), "{}", lines.join("\n"));
-        let _ = self.bar.suspend(print);
     }
 
     /// Prints the step's line if the spinner is hidden.

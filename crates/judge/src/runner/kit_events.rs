@@ -39,7 +39,7 @@ enum Event {
 pub(super) struct KitEvents {
     file: io::Take<File>,
     lines: LineBuffer,
-    /// The waits that haven't ended, by their IDs, each with the time of its latest event.
+    /// The waits, by their IDs, each with the time of its latest event.
     waits: BTreeMap<u64, (Instant, Wait)>,
 }
 
@@ -84,18 +84,24 @@ impl KitEvents {
                     };
                     self.waits.insert(id, (Instant::now(), wait));
                 }
-                Some(Event::WaitEnded { id }) => {
+                Some(Event::WaitEnded { id }) if !self.waits.get(&id).is_some_and(has_run_out) => {
                     self.waits.remove(&id);
                 }
-                None => {}
+                Some(Event::WaitEnded { .. }) | None => {}
             }
         });
     }
 
-    /// Returns the waits that haven't ended, oldest first, each with the time at which it was reported.
+    /// Returns the waits that haven't succeeded, oldest first, each with the time at which it was reported.
     pub(super) fn waits(&self) -> impl Iterator<Item = &(Instant, Wait)> {
         self.waits.values()
     }
+}
+
+/// Such a wait stays until its test ends, because writing the failure's report takes a moment.
+fn has_run_out((reported, wait): &(Instant, Wait)) -> bool {
+    const TOLERANCE: Duration = Duration::from_millis(100);
+    wait.test.is_some() && reported.elapsed() + TOLERANCE >= wait.remaining
 }
 
 #[cfg(test)]
@@ -141,11 +147,11 @@ mod tests {
         let wait = Wait {
             test: Some("A".into()),
             expected: "a reply".into(),
-            remaining: Duration::from_secs(2),
+            remaining: Duration::from_secs(600),
             ..Wait::default()
         };
         assert_eq!(
-            append("\"expected\":\"a reply\",\"remaining_ms\":2000}\n"),
+            append("\"expected\":\"a reply\",\"remaining_ms\":600000}\n"),
             [wait]
         );
         assert_eq!(append("{\"event\":\"wait_ended\",\"id\":1}\n"), []);

@@ -239,12 +239,12 @@ impl<'a> Scheduler<'a> {
 
     /// Reports the wait of the test that comes first in the schedule.
     fn report_wait(&mut self, on: &mut dyn FnMut(JudgeStep)) {
-        let rank = |test: Option<&str>| {
-            let before = self.schedule.running().take_while(|it| Some(*it) != test);
-            before.count()
+        let waits_of = |test: Option<&str>| {
+            let mut waits = self.events.waits();
+            waits.find(|(_, wait)| wait.test.as_deref() == test)
         };
-        let waits = self.events.waits();
-        let first = waits.min_by_key(|(_, wait)| rank(wait.test.as_deref()));
+        let first = self.schedule.running().find_map(|it| waits_of(Some(it)));
+        let first = first.or_else(|| waits_of(None));
 
         let reported_at = first.map(|(at, _)| *at);
         if reported_at == self.reported.wait {
