@@ -75,7 +75,8 @@ pub(super) fn remark(session: &Session) -> Option<Notice> {
             Some(_) => "This ticket opens after the check below, which is using its directory.",
             None => "This ticket isn't open yet, because another one is waiting for its check.",
         };
-        Some(Notice::info(text).press(Action::Run, "to open it now"))
+        let notice = Notice::info(text).press(Action::Inspect, "to read its report");
+        Some(notice.press(Action::Run, "to open it now"))
     } else if is_postponed {
         let text = "This stage's tests run after the check below, or when you save.";
         Some(Notice::info(text).press(Action::Run, "to run them now"))
