@@ -202,7 +202,7 @@ fn two_watch_modes_record_one_pass() {
 #[test]
 fn a_waiting_side_stage_is_checked_once_a_later_stage_has_passed() {
     let side = stage_of("counter", &["one", "extra"], 1).with_toml("side = true\n");
-    let project = TestProject::course(&[]);
+    let project = TestProject::course(&[]).unconfined();
     project.write_project_course_with(vec![side]);
     assert!(project.init(&[]).status.success());
     project.reuse_counter_tests();
@@ -213,6 +213,7 @@ fn a_waiting_side_stage_is_checked_once_a_later_stage_has_passed() {
     save(&project, "one extra");
     let terminal = watch(&project, &["extra"]);
     terminal.wait_for_text("Checking extra in the background");
+    gate.wait_until_reached();
 
     save(&project, "one extra two");
     terminal.wait_for_text(CHECKING);
