@@ -136,16 +136,16 @@ impl<'a> StageWalk<'a> {
     pub(super) fn save_passing_code(&mut self, part: usize) -> anyhow::Result<Wait> {
         let course = self.harness.course;
         let commits = course.reference_after_parts(self.stage, self.language)?;
-        let files = match commits.into_iter().nth(part - 1) {
-            Some(files) => files,
-            None => course.reference_after(self.stage, self.language)?,
-        };
+        let finished = course.reference_after(self.stage, self.language)?;
+        let files = commits.get(part - 1).unwrap_or(&finished);
 
         let dir = self.harness.code_dir(self.stage);
         let old_files = std::mem::replace(&mut self.reference, files.clone());
-        let timeline = self.save(|| replace_files(&dir, &old_files, &files))?;
+        let timeline = self.save(|| replace_files(&dir, &old_files, files))?;
 
-        let is_recorded = || Ok(self.is_finished()? || self.current_part()? > part);
+        // The finished code may pass several parts, which are recorded one by one.
+        let is_last = *files == finished;
+        let is_recorded = || Ok(self.is_finished()? || (!is_last && self.current_part()? > part));
         let has_passed = poll(COARSE, RECORDING_TIMEOUT, is_recorded)?;
         ensure!(has_passed, "the reference doesn't pass part {part}");
 
