@@ -16,6 +16,7 @@ use super::results::Run;
 use super::schedule::Schedule;
 use super::{Budget, Output, TestRunner, failure};
 use crate::context::gates::{self, Gates, Scheduling};
+use crate::toolchains::rust::libtest::Format;
 use crate::toolchains::rust::libtest::report::{Report, TestResult};
 use crate::{CpuUse, EnvironmentError, Failure, JudgeError, JudgeStep, prebuilt, set_env};
 
@@ -134,6 +135,10 @@ impl<'a> Scheduler<'a> {
         if tests.is_empty() || !tests.iter().all(|it| scheduling.gated_tests.contains(it)) {
             return None;
         }
+        // The text format only has a failure's message at the end of a complete run.
+        if runner.format == Format::Plain {
+            return None;
+        }
 
         let part_of = |test: &String| exercise.parts.of_test(&short_name(test, exercise));
         let mut left_out = expected.iter().filter(|test| !selected.contains(test));
@@ -176,9 +181,7 @@ impl<'a> Scheduler<'a> {
             };
             self.schedule.finish(&name, *result == TestResult::Ok);
 
-            // The text format only has a test's output at the end of the run.
             if let TestResult::Failed { output, message } = result
-                && !output.is_empty()
                 && !self.failures.contains_key(&name)
             {
                 let failure = evaluate::failure(&test.name, output, message.clone(), exercise);

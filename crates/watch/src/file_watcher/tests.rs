@@ -10,6 +10,8 @@ use notify::event::{
     AccessKind, AccessMode, CreateKind, DataChange, EventKind, MetadataKind, ModifyKind, RenameMode,
 };
 
+use super::impact::SETTLE;
+use super::scanning::EVENT_TIMEOUT;
 use super::*;
 
 /// How long to wait for an expected change before failing the test.

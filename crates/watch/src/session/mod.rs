@@ -73,7 +73,7 @@ pub(super) enum Work {
         /// The first failure of this run, not counting unimplemented steps.
         failure: Option<Box<Failure>>,
         /// What a test is waiting for, and the time at which it gives up.
-        wait: Option<(Box<Wait>, Duration)>,
+        wait: Option<Box<(Wait, Duration)>>,
         /// A part that has passed in this run, but hasn't been announced yet.
         early_pass: Option<parts::EarlyPass>,
     },

@@ -12,7 +12,7 @@ use super::{Effect, Judged, Kind, Notice, Overlay, Session, Work};
 pub enum CheckEvent {
     /// The check of the named stage or ticket has started.
     Started { stage: String, is_ticket: bool },
-    /// This many of the earlier stages have passed.
+    /// This many of the earlier stages' tests have passed.
     Progress { done: usize, total: usize },
     /// The current exercise wasn't judged, because the check is using its project. A ticket may not
     /// even be open yet.
@@ -31,7 +31,7 @@ pub(crate) struct RunningCheck {
     pub(crate) stage: String,
     pub(crate) is_ticket: bool,
     pub(crate) done: usize,
-    /// The number of earlier stages, or 0 until their tests begin.
+    /// The number of the earlier stages' tests, or 0 until they begin.
     pub(crate) total: usize,
 }
 

@@ -32,7 +32,7 @@ impl Session {
             JudgeStep::TestWaiting(new) => {
                 *wait = new.map(|new| {
                     let deadline = self.now + new.remaining;
-                    (new, deadline)
+                    Box::new((*new, deadline))
                 });
             }
             JudgeStep::OpenPartPassed(number) => self.show_unconfirmed_part(number),
@@ -56,13 +56,16 @@ impl Session {
 
     /// Returns what a test is waiting for and for how much longer, unless another one has failed.
     pub(crate) fn wait(&self) -> Option<(&Wait, Duration)> {
-        match &self.work {
-            Work::Judging {
-                wait: Some((wait, deadline)),
-                failure: None,
-                ..
-            } => Some((wait, deadline.saturating_sub(self.now))),
-            _ => None,
-        }
+        let Work::Judging {
+            wait: Some(wait),
+            failure: None,
+            ..
+        } = &self.work
+        else {
+            return None;
+        };
+
+        let (wait, deadline) = &**wait;
+        Some((wait, deadline.saturating_sub(self.now)))
     }
 }

@@ -28,7 +28,7 @@ pub(super) fn line(session: &Session) -> Option<String> {
         } else {
             "earlier stages"
         };
-        text += &format!(": {tested} {}/{}", check.done, check.total);
+        text += &format!(": {tested}, {}/{} tests", check.done, check.total);
     }
     Some(session.style.paint(Tone::Dim, text))
 }

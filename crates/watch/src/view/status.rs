@@ -59,7 +59,7 @@ fn describe_step(session: &Session, step: Option<&JudgeStep>) -> String {
                 Some(_) => "the earlier stages",
                 None => "the rest of the service",
             };
-            format!("Testing {what}: {done} of {total}")
+            format!("Testing {what}: {done} of {total} tests")
         }
         Some(JudgeStep::Testing { done, total }) if session.is_confirming_part() => {
             format!("Testing the earlier parts: {} to go", total - done)

@@ -94,12 +94,13 @@ impl Transcript {
         lines
     }
 
-    /// A puzzle's verdict follows too soon for these to help.
+    /// These only help if the verdict is some time away, which it isn't in a puzzle.
     fn new_findings(&mut self, session: &Session) -> Vec<String> {
-        let Work::Judging { id, .. } = session.work else {
+        let Work::Judging { id, ref step, .. } = session.work else {
             return Vec::new();
         };
-        if !session.item().edits_project() || session.is_not_started() {
+        let is_ending = matches!(step, Some(JudgeStep::Testing { done, total }) if done == total);
+        if is_ending || !session.item().edits_project() || session.is_not_started() {
             return Vec::new();
         }
 
