@@ -43,7 +43,7 @@ fn a_solved_ticket_is_explained_at_once_and_is_done_after_its_check() {
         return;
     }
     let (project, gate, terminal) = waiting_with(FIXED);
-    let screen = terminal.wait_for_text("the rest of the service 0/1");
+    let screen = terminal.wait_for_text("the rest of the service, 0/1 tests");
     assert_has(&screen, "This ticket passes its 2 tests");
     assert_has(&screen, "Next: proposal");
     assert!(!screen.contains("stage"), "{screen}");
