@@ -108,6 +108,7 @@ struct Scheduler<'a> {
     events: KitEvents,
     /// When each test's gate was opened.
     starts: HashMap<String, Instant>,
+    last_start: Instant,
     failures: HashMap<String, Failure>,
     reported: Reported,
 }
@@ -157,6 +158,7 @@ impl<'a> Scheduler<'a> {
             overlap: Overlap::new(exercise.limits.memory()),
             events: KitEvents::create(&dir.join(EVENTS_FILE)).log_error("creating the events")?,
             starts: HashMap::new(),
+            last_start: Instant::now(),
             failures: HashMap::new(),
             reported,
         })
@@ -166,7 +168,7 @@ impl<'a> Scheduler<'a> {
         let exercise = self.runner.exercise;
         self.events.update(&|name| short_name(name, exercise));
         self.take_results(report);
-        self.start_tests();
+        self.start_test(report);
 
         self.report_results(on);
         self.report_wait(on);
@@ -193,22 +195,27 @@ impl<'a> Scheduler<'a> {
         }
     }
 
-    fn start_tests(&mut self) {
-        loop {
-            let running = self.schedule.running().count();
-            let waiting = self.schedule.running().filter(|it| self.only_waits(it));
-            if !self.overlap.admits(running, waiting.count()) {
-                return;
-            }
-            let Some(test) = self.schedule.start_next() else {
-                return;
-            };
-
-            log::debug!("test {test} starts, next to {running} others");
-            self.gates.open(test);
-            self.starts.insert(test.into(), Instant::now());
-            self.overlap.test_started();
+    /// Gives each test a head start, so that they also ask for a shared service in their order.
+    fn start_test(&mut self, report: &Report) {
+        if report.planned == 0 {
+            self.last_start = Instant::now();
         }
+
+        let running = self.schedule.running().count();
+        let waiting = self.schedule.running().filter(|it| self.only_waits(it));
+        let is_too_soon = running > 0 && self.last_start.elapsed() < TICK;
+        if is_too_soon || !self.overlap.admits(running, waiting.count()) {
+            return;
+        }
+        let Some(test) = self.schedule.start_next() else {
+            return;
+        };
+
+        log::debug!("test {test} starts, next to {running} others");
+        self.gates.open(test);
+        self.last_start = Instant::now();
+        self.starts.insert(test.into(), self.last_start);
+        self.overlap.test_started();
     }
 
     fn only_waits(&self, test: &str) -> bool {
