@@ -49,11 +49,12 @@ exec "$BIN/postgres" -D data -p "$PORT"
 
 /// The data is disposable, so nothing is flushed to disk. Autovacuum is off, because an automatic
 /// `ANALYZE` would change query plans in the middle of a test. With `mmap`, dynamic shared memory
-/// is in the data directory, so it is removed along with it.
+/// is in the data directory, so it is removed along with it. The kit allows 30 connections for each of
+/// a stage's tests, and up to 10 tests or idle services at once.
 const SETTINGS: &str = "
 listen_addresses = '127.0.0.1'
 unix_socket_directories = ''
-max_connections = 200
+max_connections = 300
 fsync = off
 full_page_writes = off
 autovacuum = off

@@ -1,11 +1,10 @@
 //! The service together with everything that it talks to.
 
 use std::ops::Deref;
-use std::sync::{Mutex, MutexGuard};
 use std::thread;
 use std::time::Duration;
 
-use subprocess::{Pool, TempDir, has_timed_out, lock, poll};
+use subprocess::{Lease, Leases, Pool, TempDir, has_timed_out, poll};
 
 use crate::certificates::{Identity, Pki, SCANNER, SHOP};
 use crate::collector::Collector;
@@ -22,7 +21,7 @@ pub const ROUTING_TIMEOUT: Duration = Duration::from_secs(90);
 const GOAWAY_WAIT: Duration = Duration::from_secs(3);
 
 static IDLE: Pool<System> = Pool::new(drop);
-static TURN: Mutex<()> = Mutex::new(());
+static LEASES: Leases<()> = Leases::new();
 
 /// The routing service.
 pub type Routing = Dependency<PlanRouteRequest>;
@@ -130,7 +129,7 @@ impl System {
     /// Waits for this test's turn with the system that a stage's tests share. They must all pass the
     /// same `start`.
     pub fn shared(start: fn() -> Self) -> Shared {
-        let turn = lock(&TURN);
+        let turn = LEASES.acquire(());
         let is_running = |system: &Self| system.service.process().wait(Duration::ZERO).is_none();
         let mut system = IDLE.take(is_running).unwrap_or_else(start);
 
@@ -148,7 +147,7 @@ impl System {
 /// A test's turn with the shared [`System`].
 pub struct Shared {
     system: Option<System>,
-    _turn: MutexGuard<'static, ()>,
+    _turn: Lease<()>,
 }
 
 impl Deref for Shared {

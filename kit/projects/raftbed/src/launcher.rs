@@ -2,10 +2,9 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::sync::LazyLock;
 use std::{env, fs, iter};
 
-use subprocess::{project_dir, replay, start_command};
+use subprocess::{replay, start_command};
 
 /// The launchers whose messages can't be told from a node's, and the option that turns those off.
 const NOISY: [(&str, &str); 6] = [
@@ -21,33 +20,11 @@ const NOISY: [(&str, &str); 6] = [
 const MAX_SCRIPT_BYTES: u64 = 4096;
 
 /// Returns the command that starts a node.
-///
-/// `python3` is often a version manager's shim, which takes longer to start than Python does. A stage
-/// starts dozens of processes, so this asks the shim for its interpreter once.
 pub(crate) fn node_command() -> Command {
-    static INTERPRETER: LazyLock<Option<String>> = LazyLock::new(|| {
-        let program = start_command().get_program().to_owned();
-        let is_shim = Path::new(&program).parent()?.ends_with("shims") || program == "python3";
-        (is_shim && Path::new(&program).ends_with("python3")).then_some(())?;
-        let mut python = Command::new(program);
-        python
-            .args(["-c", "import sys; print(sys.executable)"])
-            .current_dir(project_dir());
-        let path = String::from_utf8(python.output().ok()?.stdout)
-            .ok()?
-            .trim_end()
-            .to_owned();
-        Path::new(&path).is_file().then_some(path)
-    });
-    let mut start = start_command();
-    let Some(interpreter) = &*INTERPRETER else {
-        // Yarn 1 and make would otherwise print the commands that they run.
-        let flags = env::var("MAKEFLAGS").unwrap_or_default() + " -s --no-print-directory";
-        start.env("YARN_SILENT", "1").env("MAKEFLAGS", flags);
-        return start;
-    };
-    let mut command = Command::new(interpreter);
-    command.args(start.get_args()).current_dir(project_dir());
+    let mut command = start_command();
+    // Yarn 1 and make would otherwise print the commands that they run.
+    let flags = env::var("MAKEFLAGS").unwrap_or_default() + " -s --no-print-directory";
+    command.env("YARN_SILENT", "1").env("MAKEFLAGS", flags);
     command
 }
 

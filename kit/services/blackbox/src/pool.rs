@@ -1,16 +1,15 @@
 //! Keeps services running between the tests of one test binary.
 
 use std::cell::Cell;
-use std::collections::BTreeMap;
-use std::sync::{Arc, Condvar, Mutex, PoisonError};
-use std::thread::{self, ThreadId};
+use std::sync::Arc;
+use std::thread;
 use std::time::Duration;
 
-use subprocess::{Log, Pool, Probe, Process, replay};
+use subprocess::{Leases, Log, Pool, Probe, Process, replay};
 
 use crate::config::Config;
 use crate::reproduce::EarlierTest;
-use crate::{Database, Signal, TempDir, http, lock, readiness};
+use crate::{Database, Signal, TempDir, http, readiness};
 
 /// A process and what it uses. The process comes first, so that it's killed first.
 #[derive(Clone)]
@@ -29,42 +28,37 @@ static IDLE: Pool<(Config, Started)> = Pool::new(|(_, started)| {
     started.process.wait(Duration::ZERO);
 });
 
-/// The thread that has the lease for each configuration.
-static HOLDERS: Mutex<BTreeMap<Config, ThreadId>> = Mutex::new(BTreeMap::new());
-static RELEASED: Condvar = Condvar::new();
+static LEASES: Leases<Config> = Leases::new();
 
-/// The exclusive right to the shared service of one configuration.
+/// The right to a shared service of one configuration.
 pub(crate) struct Lease {
     config: Config,
     /// What makes this test's names unique.
     pub(crate) suffix: String,
+    _turn: subprocess::Lease<Config>,
 }
 
 impl Lease {
-    /// Waits until no other test has the lease.
+    /// Waits for this test's turn.
     pub(crate) fn acquire(config: &Config) -> Self {
         thread_local! {
-            static LEASES: Cell<usize> = const { Cell::new(0) };
+            static COUNT: Cell<usize> = const { Cell::new(0) };
         }
         let test =
             replay::test_name().expect("only the test's own thread can ask for a shared service");
-        let holders = RELEASED.wait_while(lock(&HOLDERS), |it| it.contains_key(config));
-        let mut holders = holders.unwrap_or_else(PoisonError::into_inner);
-        holders.insert(config.clone(), thread::current().id());
-        LEASES.set(LEASES.get() + 1);
+        COUNT.set(COUNT.get() + 1);
         Self {
             config: config.clone(),
-            suffix: suffix(&format!("{} {test}", LEASES.get())),
+            suffix: suffix(&format!("{} {test}", COUNT.get())),
+            _turn: LEASES.acquire(config.clone()),
         }
     }
 
     pub(crate) fn is_held_by_this_thread() -> bool {
-        lock(&HOLDERS)
-            .values()
-            .any(|it| *it == thread::current().id())
+        LEASES.is_held_by_this_thread()
     }
 
-    /// Returns the service that the previous holder left, if it still responds.
+    /// Returns a service that an earlier holder left, if it still responds.
     pub(crate) fn take_service(&self) -> Option<Started> {
         let started = take(|config, it| *config == self.config && !it.earlier.is_empty())?;
         let _wait = started
@@ -84,13 +78,6 @@ impl Lease {
     /// Leaves a service for the next holder.
     pub(crate) fn leave_service(&self, started: Started) {
         put(self.config.clone(), started);
-    }
-}
-
-impl Drop for Lease {
-    fn drop(&mut self) {
-        lock(&HOLDERS).remove(&self.config);
-        RELEASED.notify_all();
     }
 }
 

@@ -35,6 +35,9 @@ const LOG_FLOOD_LINES: usize = 2_000;
 const ENDLESS_RESPONSE: &str = "the server doesn't stop sending";
 const ENDLESS_LOG: &str = "the server doesn't stop writing to its log. Is it stuck in a loop?";
 
+/// Describes what a read is waiting for, if the test doesn't.
+const RESPONSE: &str = "a response";
+
 /// How many matching bytes are shown before the first difference.
 const CONTEXT_BYTES: usize = 20;
 
@@ -70,6 +73,10 @@ pub(crate) struct Inbox {
     start: usize,
     has_ended: bool,
     is_reading_message: bool,
+    /// Whether the last [`Client::try_read_with`] timed out.
+    has_timed_out: bool,
+    /// A test that keeps retrying it is waiting, although each attempt is short.
+    retries: Option<Wait>,
     /// The messages that the current attempt of [`Client::poll`] has read.
     pub(crate) polled: Option<Vec<u8>>,
 }
@@ -241,7 +248,17 @@ impl Client {
         limit: Duration,
         parse: impl FnMut(&[u8]) -> Parsed<T>,
     ) -> Result<T, ReadError> {
-        self.read(Awaited::Data("a response"), Some(limit), parse)
+        let outcome = self.read(Awaited::Data(RESPONSE), Some(limit), parse);
+
+        let is_retry = self.inbox.has_timed_out;
+        self.inbox.has_timed_out = matches!(outcome, Err(ReadError::TimedOut));
+        if !self.inbox.has_timed_out {
+            self.inbox.retries = None;
+        } else if is_retry && self.inbox.retries.is_none() {
+            let expected = format!("{} to receive {RESPONSE}", self.name());
+            self.inbox.retries = Some(self.begin_wait(&expected, patience().saturating_sub(limit)));
+        }
+        outcome
     }
 
     /// Returns everything until the server closes or resets the connection.

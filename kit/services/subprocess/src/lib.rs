@@ -41,6 +41,7 @@
 //! listens. The crate compiles on Windows, but there every signal kills the process.
 
 mod inspection;
+mod lease;
 mod log;
 mod poll;
 mod pool;
@@ -51,6 +52,7 @@ mod project;
 mod readiness;
 pub mod replay;
 pub mod report;
+mod shim;
 mod shutdown;
 mod signal;
 mod stacks;
@@ -63,6 +65,7 @@ mod timeouts;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+pub use lease::{Lease, Leases};
 pub use log::{Listener, Log};
 pub use poll::{EXPECTED_STATE, awaited, poll, poll_for, poll_silently};
 pub use pool::Pool;

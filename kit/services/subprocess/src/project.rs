@@ -1,8 +1,10 @@
 //! The learner's project, as backlings describes it in environment variables.
 
 use std::env;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use crate::shim;
 
 /// Returns the project's directory, which is also the program's working directory.
 pub fn project_dir() -> PathBuf {
@@ -44,10 +46,12 @@ pub fn bypass_proxies(command: &mut Command) {
 }
 
 fn command(dir: &str, start: &str) -> Command {
-    let start = setting(start);
+    let (dir, start) = (PathBuf::from(setting(dir)), setting(start));
     let mut arguments = start.lines();
-    let mut command = Command::new(arguments.next().unwrap_or_default());
-    command.args(arguments).current_dir(setting(dir));
+    let program = Path::new(arguments.next().unwrap_or_default());
+
+    let mut command = Command::new(shim::resolve(program, &dir));
+    command.args(arguments).current_dir(dir);
     // backlings sets this for libtest. It would make `cargo run` rebuild the project.
     command.env_remove("RUSTC_BOOTSTRAP");
     // Only a backtrace has the learner's line for a panic inside a library. Errors don't get one,

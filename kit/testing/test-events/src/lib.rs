@@ -20,4 +20,4 @@ mod wait;
 
 pub use event::{Activity, Inspection};
 pub use file::{VARIABLE, is_enabled};
-pub use wait::{Wait, record_received};
+pub use wait::{Wait, has_stalled, record_received};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::thread::{self, Thread};
+use std::thread::{self, Thread, ThreadId};
 use std::time::{Duration, Instant};
 
-use crate::event::{Event, Inspection};
+use crate::event::{Activity, Event, Inspection};
 
 /// A wait is first reported when it has lasted this long.
 const DELAY: Duration = Duration::from_millis(1500);
@@ -85,6 +85,14 @@ impl OpenWaits {
         let this = thread::current().id();
         let (id, _) = self.waits.iter().rfind(|(_, it)| it.thread.id() == this)?;
         Some(*id)
+    }
+
+    pub(crate) fn has_stalled(&self, thread: ThreadId) -> bool {
+        let mut own = self.waits.values().filter(|it| it.thread.id() == thread);
+        own.any(|wait| {
+            let activity = wait.inspection.as_ref().map(|it| it.activity);
+            wait.last_report.is_some() && activity != Some(Activity::Busy)
+        })
     }
 
     /// Returns the waits that should be reported now, oldest first.
@@ -224,6 +232,22 @@ mod tests {
         assert_eq!(waits.current(), Some(inner));
         waits.end(inner);
         assert_eq!(waits.current(), Some(outer));
+    }
+
+    #[test]
+    fn a_reported_wait_stalls_its_thread_unless_the_program_is_busy() {
+        let (mut waits, id, at) = one_wait();
+        let this = thread::current().id();
+        assert!(!waits.has_stalled(this));
+
+        waits.report(id, at(1500));
+        assert!(waits.has_stalled(this));
+
+        waits.get(id).unwrap().inspection = Some(Inspection {
+            activity: Activity::Busy,
+            stacks: None,
+        });
+        assert!(!waits.has_stalled(this));
     }
 
     #[test]

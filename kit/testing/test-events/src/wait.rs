@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 use std::sync::{Arc, Mutex, MutexGuard, Once, PoisonError};
-use std::thread;
+use std::thread::{self, ThreadId};
 use std::time::{Duration, Instant};
 
 use crate::event::Inspection;
@@ -90,6 +90,11 @@ pub fn record_received(describe: impl FnOnce() -> String) {
     if let Some(wait) = waits().get(id) {
         wait.set_received(received);
     }
+}
+
+/// Returns whether `thread` is in a wait that has been reported, and not for a program that was busy.
+pub fn has_stalled(thread: ThreadId) -> bool {
+    waits().has_stalled(thread)
 }
 
 fn report_forever() {
