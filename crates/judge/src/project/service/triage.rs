@@ -1,9 +1,12 @@
 //! Checks the project's toolchain before the learner is blamed for a failure that it may have caused.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::Mutex;
 
 use backlings_base::supervise::Cancel;
+use backlings_base::sync::lock;
 use backlings_base::{fs_util, paths};
 
 use super::runtime_switches::RUNTIME_SWITCHES;
@@ -106,7 +109,7 @@ pub(crate) fn failed_tests(
     let has_run = !verdict.passed.is_empty();
     if go::named_in(&build.config).is_some() {
         let go = Go::find(&build.dir, &build.files)?;
-        return check_go(&go, build, !has_run, cancel);
+        return check_go_once(&go, build, has_run, cancel);
     }
     if has_run {
         return Ok(());
@@ -126,6 +129,17 @@ pub(crate) fn failed_tests(
     env.extend(RUNTIME_SWITCHES.map(|name| (name.into(), None)));
     check_runtime(build, program.into(), env, cancel)?;
     Ok(check_module_type(build, program)?)
+}
+
+/// Like [`check_go`], for a project that has just been built. The sample takes as long as a small
+/// project's build, and a save often ends before any test has passed, so its success is remembered.
+fn check_go_once(go: &Go, build: &Build, has_run: bool, cancel: &Cancel) -> Result<(), JudgeError> {
+    static WORKING_DIRS: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
+
+    let is_known_to_work = has_run || lock(&WORKING_DIRS).contains(&build.dir);
+    check_go(go, build, !is_known_to_work, cancel)?;
+    lock(&WORKING_DIRS).insert(build.dir.clone());
+    Ok(())
 }
 
 fn check_go(go: &Go, build: &Build, runs_sample: bool, cancel: &Cancel) -> Result<(), JudgeError> {

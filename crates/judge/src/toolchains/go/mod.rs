@@ -117,10 +117,11 @@ impl<'a> Go<'a> {
         set_env(&mut env, "GO111MODULE", "on");
 
         let configured_flags = self.flags().unwrap_or_default();
-        let mut flags: Vec<&str> = configured_flags
-            .split_whitespace()
-            .filter(|flag| self.keeps(flag))
-            .collect();
+        // Debug information takes a third of a rebuild, and stack traces don't need it. This comes
+        // first, so that the learner's own `-ldflags` replaces it.
+        let mut flags = vec!["-ldflags=-w"];
+        let configured = configured_flags.split_whitespace();
+        flags.extend(configured.filter(|flag| self.keeps(flag)));
         // Stamping fails in a repository that is damaged or belongs to another user.
         flags.push("-buildvcs=false");
         set_env(&mut env, "GOFLAGS", flags.join(" "));
