@@ -1,5 +1,7 @@
 //! Runs the official stages against services that crash or hang, and looks for the learner's line.
 
+use std::process::Command;
+
 use crate::support::{TestProject, assert_has, write};
 
 const THREADS: &str = r#"import os, socket, threading
@@ -92,6 +94,43 @@ fn deep_traces_name_the_line_that_crashes_or_hangs() {
 
     assert_has(&output, "from a channel");
     assert_has(&output, "/main.go:5");
+}
+
+/// Asks for its own stacks until it has written them, and only then ends its `signal.pause`.
+const PAUSED_SERVICE: &str = r#"import os, signal, threading, time
+main, stopped = threading.get_ident(), []
+def stop():
+    while True:
+        stacks = open(os.environ["BACKLINGS_STACKS_FILE"]).read()
+        signal.pthread_kill(main, signal.SIGTERM if "line 10 in <module>" in stacks else signal.SIGURG)
+        time.sleep(0.01)
+signal.signal(signal.SIGTERM, lambda *_: stopped.append(True))
+threading.Thread(target=stop, daemon=True).start()
+signal.pause()
+print("woken by SIGTERM" if stopped else "woken early", flush=True)
+os._exit(0)
+"#;
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_traces_during_a_wait_do_not_disturb_the_service() {
+    let dir = tempfile::tempdir().unwrap();
+    let hook = include_str!("../../../crates/judge/src/project/service/sitecustomize.py");
+    write(&dir.path().join("sitecustomize.py"), hook);
+    let stacks = dir.path().join("stacks");
+    write(&stacks, "");
+
+    let mut python = Command::new("python3");
+    python.args(["-c", PAUSED_SERVICE]);
+    python.env("PYTHONPATH", dir.path());
+    python.env("BACKLINGS_STACKS_FILE", &stacks);
+    let output = python.output().unwrap();
+
+    assert_eq!(String::from_utf8_lossy(&output.stderr), "");
+    assert_eq!(
+        String::from_utf8_lossy(&output.stdout),
+        "woken by SIGTERM\n"
+    );
 }
 
 #[test]

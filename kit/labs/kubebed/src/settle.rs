@@ -18,7 +18,7 @@ pub(crate) const TIME_LIMIT: Duration = Duration::from_secs(60);
 /// Calls `check` until it returns a value.
 #[track_caller]
 pub(crate) fn wait_for<T>(what: &str, check: impl FnMut() -> Option<T>) -> T {
-    let Some(value) = subprocess::poll(TIME_LIMIT, check) else {
+    let Some(value) = subprocess::poll_for(what, TIME_LIMIT, check) else {
         let seconds = TIME_LIMIT.as_secs();
         panic!("timed out after {seconds} s. While testing: waiting for {what}");
     };

@@ -5,7 +5,7 @@ use std::panic::resume_unwind;
 use std::sync::{Mutex, MutexGuard};
 use std::thread::{self, JoinHandle};
 
-use blackbox::{PATIENCE, lock, poll};
+use blackbox::{PATIENCE, lock, poll_for};
 
 use crate::connection::{Connection, Outcome, SqlError, URL_VARIABLE};
 use crate::{Script, TIME_LIMIT};
@@ -162,7 +162,7 @@ impl Drop for Database {
         let terminate =
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'lab'";
         // An error must not hide the test's own failure.
-        poll(PATIENCE, || {
+        poll_for("the test's sessions to end", PATIENCE, || {
             match self.admin.get_mut().execute(terminate, &[]) {
                 Ok(Some(sessions)) if !sessions.0.is_empty() => None,
                 _ => Some(()),
@@ -215,7 +215,8 @@ impl Call {
 
 #[track_caller]
 fn wait_for(name: &'static str, condition: impl Fn() -> bool) {
-    if poll(TIME_LIMIT, || condition().then_some(())).is_none() {
+    let expected = format!("{name} to finish");
+    if poll_for(expected, TIME_LIMIT, || condition().then_some(())).is_none() {
         time_out(name);
     }
 }

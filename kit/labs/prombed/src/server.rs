@@ -4,7 +4,7 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::time::Duration;
 
 use serde_json::Value;
-use subprocess::{Port, poll};
+use subprocess::{Port, poll_for};
 use toolbed::{Process, Tool, variable};
 
 use crate::http::{self, Response};
@@ -110,7 +110,7 @@ impl Server {
 
     /// Calls `check` until it returns a value. `goal` is what the server has to do.
     pub(crate) fn wait_for<T>(&self, goal: &str, mut check: impl FnMut() -> Option<T>) -> T {
-        let result = poll(PATIENCE, || {
+        let result = poll_for(format_args!("{} to {goal}", self.name), PATIENCE, || {
             Process::require_all_running();
             check()
         });

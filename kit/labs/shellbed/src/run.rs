@@ -5,7 +5,7 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
-use subprocess::{PATIENCE, poll};
+use subprocess::{PATIENCE, poll, poll_for};
 
 use crate::group::{Capture, Group};
 use crate::shell::{quote, write};
@@ -69,7 +69,7 @@ impl Shell {
         } else {
             self.time_limit.max(SEARCH_LIMIT)
         };
-        let exit = poll(limit, || {
+        let exit = poll_for("the script to finish", limit, || {
             if cue.take_if(|cue| stdout.text().contains(*cue)).is_some() {
                 system::terminate(group.0.id());
             }

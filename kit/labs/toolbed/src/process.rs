@@ -6,7 +6,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use shellbed::Outage;
-use subprocess::{lock, poll};
+use subprocess::{lock, poll_for, poll_silently};
 
 use crate::Tool;
 
@@ -88,10 +88,14 @@ impl Process {
 
     /// Calls `check` until it returns a value, which shows that the process has started.
     pub fn wait_until_ready<T>(&self, mut check: impl FnMut() -> Option<T>) -> T {
-        let result = poll(STARTUP_LIMIT, || {
-            Self::require_all_running();
-            check()
-        });
+        let result = poll_for(
+            format_args!("{} to start", self.name),
+            STARTUP_LIMIT,
+            || {
+                Self::require_all_running();
+                check()
+            },
+        );
 
         result.unwrap_or_else(|| {
             let problem = format!("{} didn't start", self.name);
@@ -127,7 +131,9 @@ impl Drop for Process {
 }
 
 fn require_all_running_for(time: Duration) {
-    if let Some(outage) = poll(time, || lock(&RUNNING).iter_mut().find_map(Running::outage)) {
+    if let Some(outage) =
+        poll_silently(time, || lock(&RUNNING).iter_mut().find_map(Running::outage))
+    {
         outage.fail();
     }
 }

@@ -170,7 +170,14 @@ impl Startup<'_> {
         let remaining = if idle_time > 2 * LOOKUP_INTERVAL {
             IDLE_LIMIT.saturating_sub(idle_time)
         } else {
-            CPU_LIMIT.saturating_sub(self.cpu_time)
+            // The service only gets a share of a busy machine.
+            let slowdown = self
+                .start
+                .elapsed()
+                .div_duration_f64(self.cpu_time.max(PROGRESS));
+            CPU_LIMIT
+                .saturating_sub(self.cpu_time)
+                .mul_f64(slowdown.max(1.0))
         };
         remaining.min(STARTUP_LIMIT.saturating_sub(self.start.elapsed()))
     }

@@ -32,7 +32,6 @@ pub(crate) struct OpenWait {
     received: Option<String>,
     /// The time from `start` until the test gives up.
     limit: Duration,
-    /// This is called once, before the first report.
     pub(crate) inspect: Option<Inspect>,
     pub(crate) inspection: Option<Inspection>,
     last_report: Option<Report>,
@@ -130,13 +129,18 @@ impl OpenWait {
         self.limit = remaining.saturating_add(now - self.start);
     }
 
+    /// Returns whether the reader doesn't know the deadline yet.
+    pub(crate) fn has_new_deadline(&self) -> bool {
+        let report = self.last_report.as_ref();
+        report.is_none_or(|it| it.limit.abs_diff(self.limit) >= UPDATE_INTERVAL)
+    }
+
     fn is_due(&self, now: Instant) -> bool {
         let Some(report) = &self.last_report else {
             return now - self.start >= DELAY;
         };
 
-        let has_new_deadline = report.limit.abs_diff(self.limit) >= UPDATE_INTERVAL;
-        let has_changed = has_new_deadline || report.received != self.received;
+        let has_changed = self.has_new_deadline() || report.received != self.received;
         has_changed && now - report.time >= UPDATE_INTERVAL
     }
 }

@@ -42,7 +42,8 @@ impl Wait {
         Self { id: Some(id) }
     }
 
-    /// Calls `inspect` on the reporting thread before the first report, while the test keeps waiting.
+    /// Calls `inspect` on the reporting thread before the first report, while the test keeps waiting. It's
+    /// called again when the deadline has moved, because the program is then doing something else.
     pub fn inspecting(
         self,
         inspect: impl Fn() -> Option<Inspection> + Send + Sync + 'static,
@@ -107,11 +108,15 @@ fn report_forever() {
 
 fn report(id: u64) {
     // An inspection takes a while, in which the tests must not block.
-    let inspect = waits().get(id).and_then(|wait| wait.inspect.take());
-    if let Some(inspection) = inspect.and_then(|inspect| inspect())
-        && let Some(wait) = waits().get(id)
-    {
-        wait.inspection = Some(inspection);
+    let inspect = waits()
+        .get(id)
+        .filter(|wait| wait.has_new_deadline())
+        .and_then(|wait| wait.inspect.clone());
+    if let Some(inspect) = inspect {
+        let inspection = inspect();
+        if let Some(wait) = waits().get(id) {
+            wait.inspection = inspection;
+        }
     }
 
     let mut waits = waits();
