@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::thread::{self, Thread};
+use std::thread::{self, Thread, ThreadId};
 use std::time::{Duration, Instant};
 
-use crate::event::{Event, Inspection};
+use crate::event::{Activity, Event, Inspection};
 
 /// A wait is first reported when it has lasted this long.
 const DELAY: Duration = Duration::from_millis(1500);
@@ -32,7 +32,6 @@ pub(crate) struct OpenWait {
     received: Option<String>,
     /// The time from `start` until the test gives up.
     limit: Duration,
-    /// This is called once, before the first report.
     pub(crate) inspect: Option<Inspect>,
     pub(crate) inspection: Option<Inspection>,
     last_report: Option<Report>,
@@ -87,6 +86,14 @@ impl OpenWaits {
         Some(*id)
     }
 
+    pub(crate) fn has_stalled(&self, thread: ThreadId) -> bool {
+        let mut own = self.waits.values().filter(|it| it.thread.id() == thread);
+        own.any(|wait| {
+            let activity = wait.inspection.as_ref().map(|it| it.activity);
+            wait.last_report.is_some() && activity != Some(Activity::Busy)
+        })
+    }
+
     /// Returns the waits that should be reported now, oldest first.
     pub(crate) fn due(&self, now: Instant) -> Vec<u64> {
         let due = self.waits.iter().filter(|(_, wait)| wait.is_due(now));
@@ -122,13 +129,18 @@ impl OpenWait {
         self.limit = remaining.saturating_add(now - self.start);
     }
 
+    /// Returns whether the reader doesn't know the deadline yet.
+    pub(crate) fn has_new_deadline(&self) -> bool {
+        let report = self.last_report.as_ref();
+        report.is_none_or(|it| it.limit.abs_diff(self.limit) >= UPDATE_INTERVAL)
+    }
+
     fn is_due(&self, now: Instant) -> bool {
         let Some(report) = &self.last_report else {
             return now - self.start >= DELAY;
         };
 
-        let has_new_deadline = report.limit.abs_diff(self.limit) >= UPDATE_INTERVAL;
-        let has_changed = has_new_deadline || report.received != self.received;
+        let has_changed = self.has_new_deadline() || report.received != self.received;
         has_changed && now - report.time >= UPDATE_INTERVAL
     }
 }
@@ -224,6 +236,22 @@ mod tests {
         assert_eq!(waits.current(), Some(inner));
         waits.end(inner);
         assert_eq!(waits.current(), Some(outer));
+    }
+
+    #[test]
+    fn a_reported_wait_stalls_its_thread_unless_the_program_is_busy() {
+        let (mut waits, id, at) = one_wait();
+        let this = thread::current().id();
+        assert!(!waits.has_stalled(this));
+
+        waits.report(id, at(1500));
+        assert!(waits.has_stalled(this));
+
+        waits.get(id).unwrap().inspection = Some(Inspection {
+            activity: Activity::Busy,
+            stacks: None,
+        });
+        assert!(!waits.has_stalled(this));
     }
 
     #[test]
