@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use backlings_course::File;
+use backlings_judge::CpuUse;
 use backlings_judge::Trace;
 
 use super::{LearnerCode, Output};
@@ -72,7 +73,7 @@ fn another_threads_output_does_not_end_a_traceback() {
 
 #[test]
 fn finds_the_line_that_waits_or_loops() {
-    use backlings_judge::CpuUse::{Busy, Idle};
+    use CpuUse::{Busy, Idle};
 
     for (name, cpu, summary, code) in [
         ("python_lock", Idle, "a lock", "with lock:"),
