@@ -136,10 +136,11 @@ fn count_exercise(course: &Course, cache: &LocalCache, exercise: &Exercise) -> C
         let answers = course.wrong_answers(variant).unwrap_or_default();
         wrong_answers += answers.len();
         if let Ok(Some(failures)) = course.expected_failures(variant) {
+            let merged = course.merge_shared_hints(variant, &failures);
             recognised += answers
                 .iter()
                 .filter_map(|(name, _)| failures.wrong.get(name))
-                .filter(|failure| failures.recognize(failure).is_some())
+                .filter(|failure| merged.recognize(failure).is_some())
                 .count();
         }
     }

@@ -304,8 +304,8 @@ fn notes(report: &Report, scope: &Scope, options: &Options, course: &Course) -> 
             "; use `--verbose` to list them"
         };
         notes.push(format!(
-            "{} can never be shown because the stub or another wrong answer fails the same \
-             tests{how_to_list}.",
+            "{} can never be shown because a wrong answer with a different hint fails in the \
+             same way{how_to_list}.",
             count(unseen_hints.len(), "hint")
         ));
         if verbose {
@@ -361,10 +361,15 @@ fn lines(report: &Report, scope: &Scope, skipped: &[SkippedLabs], style: &Style)
     // `--records` never judges anything, so these counts would be misleading.
     if *scope != Scope::Records {
         let skipped_count: usize = skipped.iter().map(|labs| labs.exercises.len()).sum();
-        let unchanged = total - judged - skipped_count;
+        let others = total - judged - skipped_count;
+        // What a sample leaves out may well have changed.
+        let state = match scope {
+            Scope::Sample(_) => "not in the sample",
+            _ => "unchanged",
+        };
         let counts = match skipped_count {
-            0 => format!(" ({judged} judged, {unchanged} unchanged)"),
-            _ => format!(" ({judged} judged, {unchanged} unchanged, {skipped_count} skipped)"),
+            0 => format!(" ({judged} judged, {others} {state})"),
+            _ => format!(" ({judged} judged, {others} {state}, {skipped_count} skipped)"),
         };
         summary.push_str(&style.paint(Tone::Dim, counts));
     }

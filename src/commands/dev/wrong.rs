@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::logging::LogError;
 use backlings_base::text::count;
-use backlings_course::{Course, Exercise, Language, names};
+use backlings_course::{Course, Exercise, ExpectedFailures, Language, names};
 use backlings_dev::check::{
     Checked, Checker, Options as CheckOptions, Report, Rule, Scope, is_official,
 };
 use backlings_dev::scaffold::wrong_answer::Draft;
+use backlings_judge::markers::PARTIAL_SOLUTION;
 use backlings_study::labs;
 use backlings_ui::{Mark, Style, output};
 
@@ -217,16 +218,10 @@ fn describe_result(
             verdict => format!("  Verdict \"{verdict}\":"),
         });
         lines.extend(outcome.tests.iter().map(|test| format!("    {test}")));
-        lines.push(match expected_failures.failing_like(name).as_slice() {
-            [] => "  Nothing else fails the same tests, so a learner who makes this mistake will \
-                see its hint."
-                .into(),
-            lookalikes => format!(
-                "  The same tests fail for {}, so the hint won't be shown until a test tells \
-                 them apart.",
-                lookalikes.join(", ")
-            ),
-        });
+        lines.push(format!(
+            "  {}",
+            hint_outlook(checked, expected_failures, name)
+        ));
     }
 
     if !is_recorded {
@@ -236,4 +231,26 @@ fn describe_result(
         ));
     }
     (lines, Exit::Passed)
+}
+
+/// Says whether a learner can see the hint of the wrong answer `name`.
+fn hint_outlook(checked: &Checked, known: &ExpectedFailures, name: &str) -> String {
+    if name.starts_with(PARTIAL_SOLUTION) || known.fails_like_stub(name) {
+        return "Unfinished code fails in the same way, so the hint won't be shown.".into();
+    }
+    if !checked.unseen_hints.iter().any(|unseen| unseen == name) {
+        return "A learner who makes this mistake will see its hint.".into();
+    }
+
+    let mut lookalikes = Vec::new();
+    for (other, failure) in &known.wrong {
+        if other != name && known.wrong.get(name) == Some(failure) {
+            lookalikes.push(format!("{other}.diff"));
+        }
+    }
+    format!(
+        "The same tests fail for {}, so the hint won't be shown until they share it or a test \
+         tells them apart.",
+        lookalikes.join(", ")
+    )
 }

@@ -128,7 +128,7 @@ fn dev_check_wants_each_commit_to_pass_its_part_and_to_be_needed() {
     assert_has(&project.succeed(&check), "1 judged");
     assert_has(&project.succeed(&check), "0 judged");
     let sample = [&check[..], &["--sample=seed", "--language=sh"]].concat();
-    assert_has(&project.succeed(&sample), "1 judged");
+    assert_has(&project.succeed(&sample), "1 judged, 0 not in the sample");
 
     for (commits, finding) in [
         (

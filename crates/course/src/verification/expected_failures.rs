@@ -103,21 +103,16 @@ impl ExpectedFailures {
         kept
     }
 
-    /// Names everything else that fails like the wrong answer `name`, which hides its hint.
-    pub fn failing_like(&self, name: &str) -> Vec<String> {
-        let own = self.wrong.get(name);
-        let rivals = self.for_language(WrongAnswer::language(name));
+    /// Returns whether the wrong answer `name` can't be told from the stub.
+    pub fn fails_like_stub(&self, name: &str) -> bool {
+        self.wrong.get(name).is_some_and(|own| {
+            self.is_like_stub(own) || (own.tests == self.stub.tests && own.messages.is_empty())
+        })
+    }
 
-        let mut names = Vec::new();
-        for (other, failure) in &rivals.wrong {
-            if other != name && Some(failure) == own {
-                names.push(format!("{other}.diff"));
-            }
-        }
-        if own.is_some_and(|own| own.tests == self.stub.tests) {
-            names.push("the stub".into());
-        }
-        names
+    fn is_like_stub(&self, seen: &ExpectedFailure) -> bool {
+        let stub = &self.stub;
+        seen.tests == stub.tests && !stub.messages.is_empty() && stub.messages_match(seen)
     }
 
     /// Returns the name of the wrong answer that fails the same tests as `seen`, with the same
@@ -126,16 +121,16 @@ impl ExpectedFailures {
     /// Returns `None` if a hint could be misleading: several wrong answers match, the stub fails
     /// with the same messages, or no messages were recorded and the stub fails the same tests.
     pub fn recognize(&self, seen: &ExpectedFailure) -> Option<&str> {
-        let fails_like_stub = seen.tests == self.stub.tests;
-        if fails_like_stub && !self.stub.messages.is_empty() && self.stub.messages_match(seen) {
+        if self.is_like_stub(seen) {
             return None;
         }
 
+        let fails_stubs_tests = seen.tests == self.stub.tests;
         let mut matching = self.wrong.iter().filter(|(_, known)| {
             !seen.tests.is_empty()
                 && known.agrees(seen, false)
                 && known.messages_match(seen)
-                && !(fails_like_stub && known.messages.is_empty())
+                && !(fails_stubs_tests && known.messages.is_empty())
         });
         match (matching.next(), matching.next()) {
             (Some((name, _)), None) => Some(name),

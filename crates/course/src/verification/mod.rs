@@ -3,6 +3,7 @@
 pub(crate) mod expected_failures;
 mod hint_conditions;
 pub(crate) mod record;
+mod shared_hints;
 pub(crate) mod verdict_name;
 pub(crate) mod wrong_answer;
 

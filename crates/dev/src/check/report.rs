@@ -2,11 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use backlings_course::causes::OTHER_FIX;
-use backlings_course::project::ticket::UNTESTED_FIX;
-use backlings_course::{
-    BrokenExercise, Exercise, ExpectedFailures, HouseRule, Language, WrongAnswer,
-};
+use backlings_course::{BrokenExercise, Exercise, ExpectedFailures, HouseRule, Language};
 use serde::Serialize;
 
 use super::exercise_check::ExerciseCheck;
@@ -14,8 +10,9 @@ use super::finding::{Finding, Rule};
 use super::lint::{commands, figures, layout, metadata, prose, terms};
 use super::options::Scope;
 use super::record::Status;
+use super::record::hidden_hints::hidden_hints;
 use super::target::TargetKind;
-use super::{Checker, is_official};
+use super::{Checker, is_official, wrong_answer_place};
 
 /// The result of `dev check`.
 #[derive(Debug)]
@@ -45,8 +42,8 @@ pub struct Checked {
     pub expected_failures: Option<ExpectedFailures>,
     /// The fastest run of the solution's tests, in milliseconds, if it was run on this machine.
     pub run_ms: Option<u64>,
-    /// Wrong answers whose hint is never shown, because the stub or another wrong answer fails the
-    /// same tests.
+    /// Wrong answers whose hint is never shown, because one with a different hint fails in the same
+    /// way. In the official course, each of them is also a finding.
     pub unseen_hints: Vec<String>,
     /// Wrong answers that used more than half of the CPU time limit on this machine.
     pub near_limit: Vec<String>,
@@ -154,6 +151,7 @@ impl Checker<'_> {
         &self,
         check: &ExerciseCheck<'_>,
         expected_failures: Option<&ExpectedFailures>,
+        unseen_hints: &[String],
     ) -> Vec<Finding> {
         let exercise = check.exercise;
         let options = &self.options;
@@ -168,6 +166,9 @@ impl Checker<'_> {
         {
             findings.extend(self.outcome_finding(check, failures));
         }
+        if is_official(self.course) {
+            findings.extend(unseen_hints.iter().map(|name| hint_finding(exercise, name)));
+        }
 
         findings.retain(|finding| finding.counts(self.course));
         findings.sort();
@@ -179,7 +180,11 @@ impl Checker<'_> {
     fn checked(&self, check: &ExerciseCheck<'_>) -> Checked {
         let exercise = check.exercise;
         let expected_failures = check.failures();
-        let findings = self.findings(check, expected_failures.as_ref());
+        let unseen_hints = match &expected_failures {
+            Some(known) => hidden_hints(self.course, exercise, known),
+            None => Vec::new(),
+        };
+        let findings = self.findings(check, expected_failures.as_ref(), &unseen_hints);
         let tests = self.course.apparent_tests(exercise).ok();
 
         let solution = check.results.get(&TargetKind::Solution);
@@ -204,7 +209,7 @@ impl Checker<'_> {
             judged: check.scheduled().count(),
             tests: tests.map(|tests| tests.len()),
             run_ms: solution.and_then(|result| result.run_ms),
-            unseen_hints: expected_failures.iter().flat_map(unseen_hints).collect(),
+            unseen_hints,
             near_limit,
             expected_failures,
             outdated,
@@ -249,6 +254,15 @@ impl Checker<'_> {
     }
 }
 
+fn hint_finding(exercise: &Exercise, name: &str) -> Finding {
+    Finding::new(
+        Rule::Wrong,
+        wrong_answer_place(exercise, name),
+        "its hint can never be shown, because another wrong answer fails in the same way: give both \
+         the same `hint:` line, or add a test that tells them apart",
+    )
+}
+
 /// Returns a finding if the record doesn't describe the exercise's current files.
 fn record_finding(check: &ExerciseCheck<'_>) -> Option<Finding> {
     let problem = match &check.recorded.status {
@@ -274,13 +288,4 @@ fn write_command(exercise: &Exercise) -> String {
         "`backlings dev check --write {} language={language}`",
         exercise.name
     )
-}
-
-/// Lists the wrong answers that can't be told from another one, or from the stub.
-fn unseen_hints(known: &ExpectedFailures) -> impl Iterator<Item = String> {
-    known.wrong.iter().filter_map(|(name, outcome)| {
-        let has_hint = !name.starts_with(OTHER_FIX) && name != UNTESTED_FIX;
-        let rivals = known.for_language(WrongAnswer::language(name));
-        (has_hint && rivals.recognize(outcome).is_none()).then(|| name.clone())
-    })
 }

@@ -31,21 +31,22 @@ pub(crate) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
         recorded = recorded.for_language(language);
     }
 
-    let mut partial_match = recognize_in_part(&recorded, verdict);
+    let distinct = course.merge_shared_hints(exercise, &recorded);
+    let mut partial_match = recognize_in_part(&distinct, verdict);
     if partial_match.is_none() && has_queries {
-        partial_match = recognize_first(&recorded, verdict);
+        partial_match = recognize_first(&distinct, verdict);
     }
     let name = if is_unfinished {
         partial_match?
     } else {
-        recognize_in_record(exercise, recorded.clone(), verdict).or(partial_match)?
+        recognize_in_record(exercise, distinct, verdict).or(partial_match)?
     };
     // A correct solution of the first parts is unfinished, not mistaken.
     if name.starts_with(PARTIAL_SOLUTION) {
         return None;
     }
 
-    let answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
+    let mut answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
 
     let mut certainty = certainty::of_match(verdict, recorded.wrong.get(&name)?, &recorded.stub);
     // A service is tested from outside, where many mistakes produce the same status or reply.
@@ -63,10 +64,14 @@ pub(crate) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
     }
     if rule.is_none() {
         let solution = course.solution(exercise).ok()?;
-        let base = course.wrong_answer_base(exercise, &name, &solution).ok()?;
-        if !answer.hint_fits(&sources.files, &base, exercise.edits_project()) {
-            return None;
-        }
+        let fitting = |name| {
+            let answer = course.wrong_answer(exercise, name).ok()?.ok()?;
+            let base = course.wrong_answer_base(exercise, name, &solution).ok()?;
+            let fits = answer.hint_fits(&sources.files, &base, exercise.edits_project());
+            fits.then_some(answer)
+        };
+        let sharing = course.sharing_hint(exercise, &recorded, &name);
+        answer = sharing.into_iter().find_map(fitting)?;
     }
 
     let hint = rule.unwrap_or(answer.hint);

@@ -1,5 +1,7 @@
 //! Tests that the failures which `dev check` records identify a learner's mistake.
 
+use serde_json::json;
+
 use super::fixture::{Course, exercise, replace_once, wrong};
 
 const HINT: &str = "Try the line with two and with minus one.";
@@ -44,13 +46,51 @@ fn a_known_mistake_shows_its_hint() {
     let square = "solution/wrong/square.diff";
     course.change("one", square, "hint:", "unless: pow(2) + 0\nhint:");
     assert_eq!(hint("number.pow(2) + 0"), None);
-    // The match is ambiguous when two wrong answers fail in the same way.
-    course.write(
-        &Course::exercise_path("one", "solution/wrong/power.diff"),
-        &wrong("number.pow(2)").replace("NAME", "one"),
-    );
-    record(&course);
-    assert_eq!(hint("number.pow(2)"), None);
+}
+
+#[test]
+fn wrong_answers_that_fail_alike_need_the_same_hint() {
+    let power = "solution/wrong/power.diff";
+    let mut files = exercise("one");
+    files.insert(power.into(), wrong("number.pow(2)").replace("NAME", "one"));
+    replace_once(&mut files, power, "hint:", "if: pow\nhint:");
+    let square = "solution/wrong/square.diff";
+    replace_once(&mut files, square, "hint:", "if: number * number\nhint:");
+    let course = Course::new(&[("one", files)]);
+    assert_eq!(record(&course), Some(0));
+    course.init();
+
+    let check_records = || course.check(&["--format", "json", "--records"]);
+    let unseen_hints = || check_records().exercise("one")["unseen_hints"].clone();
+    assert_eq!(unseen_hints(), json!([]));
+    // The code has to meet the conditions of either one.
+    assert_eq!(hint(&course, "number.pow(2)").as_deref(), Some(HINT));
+    assert_eq!(hint(&course, "number * number").as_deref(), Some(HINT));
+    assert_eq!(hint(&course, "number.wrapping_mul(number)"), None);
+
+    course.change("one", power, HINT, "Don't raise the number to a power.");
+    assert_eq!(hint(&course, "number.pow(2)"), None);
+    assert_eq!(unseen_hints(), json!(["power", "square"]));
+    assert_eq!(check_records().code, Some(0));
+
+    // Only the official course fails the check.
+    let manifest = std::fs::read_to_string(course.path("info.toml")).unwrap();
+    course.write("info.toml", &manifest.replace("small", "backlings"));
+    let mut findings = check_records().findings("one");
+    findings.retain(|finding| finding.contains("can never be shown"));
+    assert_eq!(findings.len(), 2, "{findings:?}");
+}
+
+#[test]
+fn a_partial_solution_is_not_counted_as_an_unseen_hint() {
+    let partial = "solution/wrong/up_to_part_1.diff";
+    let mut files = exercise("one");
+    let diff = wrong("number.pow(2)").replace("NAME", "one");
+    files.insert(partial.into(), diff.replace(HINT, "Part 2 is missing."));
+    let course = Course::new(&[("one", files)]);
+
+    let checked = course.check(&["--format", "json", "--no-agree", "--write"]);
+    assert_eq!(checked.exercise("one")["unseen_hints"], json!(["square"]));
 }
 
 #[test]

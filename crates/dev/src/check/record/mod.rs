@@ -1,5 +1,6 @@
 //! Compares an exercise's verification record with its files and with the judged outcomes.
 
+pub(super) mod hidden_hints;
 mod legacy;
 pub(super) mod outcomes;
 mod own_files;
