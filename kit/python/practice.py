@@ -65,6 +65,7 @@ from practice_results import (
     Valid,
     any_order,
     close_to,
+    count_elements,
     expect,
     expecting,
     plain_copy,
@@ -296,7 +297,8 @@ class Problem(_Answer):
 
         def run() -> tuple[Any, Any]:
             """Returns the result to compare, and the one to show."""
-            result = timed(call, seconds, self.recursion_limit, show_input)
+            size = partial(count_elements, args)
+            result = timed(call, seconds, self.recursion_limit, size, show_input)
             result = copies[0] if self.in_place else result
             viewed = self.view(result)
             plain = plain_copy(viewed)
@@ -377,7 +379,8 @@ class Design(_Answer):
         def show_input() -> str:
             return scenario or f"{show_call(self.class_name, args)}, and {len(steps):,} calls"
 
-        attempt(partial(timed, run, seconds, self.recursion_limit, show_input), describe)
+        size = partial(len, steps)
+        attempt(partial(timed, run, seconds, self.recursion_limit, size, show_input), describe)
 
 
 def check_calls(

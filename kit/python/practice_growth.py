@@ -83,11 +83,17 @@ class _Trial:
 _trials: list[_Trial] = []  # The current trial, if there is one.
 
 
-def timed(call: Callable[[], Any], seconds: float, depth: int, describe: Callable[[], str]) -> Any:
+def timed(
+    call: Callable[[], Any],
+    seconds: float,
+    depth: int,
+    size: Callable[[], int],
+    describe: Callable[[], str],
+) -> Any:
     """Like `limited`, except that `grows` chooses the limit in the tests that it decorates."""
     if _trials:
         return _trials[-1].run(call, describe)
-    return limited(call, seconds, depth)
+    return limited(call, seconds, depth, size())
 
 
 class _Growth:

@@ -22,6 +22,9 @@ TOO_SLOW = "exceeded the CPU time limit (an infinite loop, or too slow)"
 _SMALL_STACK = "Recursion is limited more than usual on this machine, so your code may be correct."
 _LIBRARY = os.path.dirname(threading.__file__) + os.sep
 _SHALLOW, DEEP = 5_000, 500_000  # Recursion limits.
+# Correct answers differ a hundredfold in their time per element, so a large input gets this many
+# seconds for each one, up to the maximum.
+_PER_ELEMENT, _MAX_FOR_SIZE = 0.000_1, 3
 
 
 class _State:
@@ -30,6 +33,7 @@ class _State:
     running: tuple[float, FrameType] | None = None  # The current call's deadline and frame.
     stack_size = 8 << 20  # The stack of the current test. This is typical for a main thread.
     has_full_stack = False
+    has_spent_extra_time = False  # Only one call in a run may time out with a raised limit.
 
 
 _state = _State()
@@ -40,21 +44,29 @@ def _debugging() -> bool:
     return bool(sys.gettrace() or "pydevd" in sys.modules or monitoring and monitoring.get_tool(0))
 
 
-def limited(function: Callable[[], Any], seconds: float, depth: int = 0) -> Any:
-    """Calls `function` with a CPU time limit, and lets it recurse to at least `depth`."""
+def limited(function: Callable[[], Any], seconds: float, depth: int = 0, size: int = 0) -> Any:
+    """Calls `function` with a CPU time limit, and lets it recurse to at least `depth`.
+
+    The limit is `seconds`, or more if the input's `size` is large.
+    """
     # A low limit for small inputs reports infinite recursion well before the time is up.
     depth = min(DEEP, max(depth, DEEP if seconds >= 1 else _SHALLOW))
     if sys.version_info < (3, 11):  # In these versions, every Python call uses the C stack.
         depth = min(depth, _state.stack_size // 1024)
     previous = sys.getrecursionlimit()
     sys.setrecursionlimit(depth)
-    deadline, outer_call = time.process_time() + seconds, _state.running
+    limit = seconds
+    if not _state.has_spent_extra_time:
+        limit = max(seconds, min(size * _PER_ELEMENT, _MAX_FOR_SIZE))
+    deadline, outer_call = time.process_time() + limit, _state.running
     try:
         _state.running = deadline, sys._getframe()
         result = function()
     finally:
         _state.running = outer_call
         sys.setrecursionlimit(previous)
+        if limit > seconds and time.process_time() > deadline:
+            _state.has_spent_extra_time = True
     if time.process_time() > deadline and not _debugging():
         raise Rejected
     return result

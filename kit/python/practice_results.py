@@ -85,6 +85,19 @@ def plain_copy(value: Any) -> Any:
     return items if set(map(type, items)) <= SCALARS else [plain_copy(item) for item in items]
 
 
+def count_elements(value: Any) -> int:
+    """Counts the numbers, characters and other elements in an argument, at any depth."""
+    if isinstance(value, Argument):
+        return count_elements(value.value)
+    if isinstance(value, (str, bytes, range)):
+        return len(value)
+    if isinstance(value, dict):
+        return sum(map(count_elements, value.values()))
+    if type(value) in (list, tuple, deque, set, frozenset):
+        return sum(map(count_elements, value))
+    return 1
+
+
 def show(value: Any, width: int | None = None) -> str:
     """Like `repr`, but shortened and without addresses."""
     if isinstance(value, Argument):

@@ -43,8 +43,10 @@ class Tests(TestCase):
         check(n, [[node, 0] for node in range(2, n)], expected=2)
         check(n, [[n - 1, node] for node in reversed(range(n - 1))], expected=1)
 
-    def test_many_cycles_are_fast_enough(self):
+    @grows(LINEAR, 500, 64_000, "nodes")
+    def test_many_cycles_are_fast_enough(self, rng, n):
         # Each diamond doubles the number of shortest paths from one end of the chain to the other.
         diamond = [(0, 1), (0, 2), (1, 3), (2, 3)]
-        edges = [[top + a, top + b] for top in range(0, 6_000, 3) for a, b in diamond]
-        check(20_000, edges, expected=14_000, seconds=1)
+        count = n // 10
+        edges = [[top + a, top + b] for top in range(0, 3 * count, 3) for a, b in diamond]
+        check(n, edges, expected=n - 3 * count)

@@ -14,7 +14,7 @@
 // Example: with a capacity of 2, after `Put("a", 1)`, `Put("b", 2)` and `Get("a")`, `Put("c", 3)` evicts "b".
 //
 // How it's tested: sequences of calls are compared with a model. The tests also measure the live heap, and
-// use a cache of 100,000 entries, on which O(n) methods run into the time limit.
+// compare the time per call in caches of up to 16,000 entries.
 
 package lru
 

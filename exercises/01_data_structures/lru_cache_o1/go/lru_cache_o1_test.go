@@ -8,6 +8,7 @@ import (
 
 	. "exercises/01_data_structures/lru_cache_o1/go"
 	"kit/check"
+	"kit/problem"
 )
 
 func TestReturnsStoredValues(t *testing.T) {
@@ -68,32 +69,46 @@ func TestMemoryDoesNotGrow(t *testing.T) {
 }
 
 func TestALargeCacheTakesConstantTime(t *testing.T) {
-	const size = 100_000
-	cache, keys := New[string, int](size), make([]string, 2*size)
-	for i := range keys {
-		keys[i] = strconv.Itoa(1e6 + i)
-		cache.Put(keys[i], i)
+	for rng, size := range problem.Growth(t, problem.ConstantPerCall, 125, 16_000, "entries") {
+		cache := New[string, int](size)
+		keys := problem.Slice(2*size, func(i int) string { return strconv.Itoa(1e6 + i) })
+		// In a random order, most keys are far from both ends of the list.
+		evicted, kept := keys[:size], problem.Shuffled(rng, keys[size:])
+
+		problem.LargeSequence(t, "Put twice as many keys as the cache holds", func(s *problem.Steps) {
+			for i, key := range keys {
+				cache.Put(key, i)
+			}
+			s.Call("Len").Equal(cache.Len(), size)
+		})
+		problem.LargeSequence(t, "Get and update each key of a full cache", func(s *problem.Steps) {
+			for i, key := range kept {
+				if _, ok := cache.Get(key); !ok {
+					s.Call("Get", key).Equal("a miss", "a hit")
+				}
+				cache.Put(kept[i/2], i)
+				if cache.Len() != size {
+					s.Call("Len").Equal(cache.Len(), size)
+				}
+			}
+		})
+		problem.LargeSequence(t, "Get and Remove each evicted key", func(s *problem.Steps) {
+			for _, key := range evicted {
+				if _, ok := cache.Get(key); ok {
+					s.Call("Get", key).Equal("a hit", "a miss")
+				}
+				if cache.Remove(key) {
+					s.Call("Remove", key).Equal(true, false)
+				}
+			}
+		})
+		problem.LargeSequence(t, "Remove each key of a full cache", func(s *problem.Steps) {
+			for _, key := range keys[size:] {
+				cache.Remove(key)
+			}
+			s.Call("Len").Equal(cache.Len(), 0)
+		})
 	}
-	// Starting in the middle keeps each key far from both ends of the order.
-	middle := keys[size+size/2:]
-	for i := range size {
-		if _, ok := cache.Get(middle[i%len(middle)]); !ok || cache.Len() != size {
-			check.Equal(t, "Len() of a full cache", cache.Len(), size)
-			check.Fail(t, "Get of a recent key in a cache of 100,000 entries", "a hit", "a miss")
-		}
-	}
-	for _, evicted := range keys[:size] {
-		if _, ok := cache.Get(evicted); ok || cache.Remove(evicted) {
-			check.Fail(t, "Get and Remove of the evicted key "+evicted+" in a cache of 100,000 entries", "a miss", "a hit")
-		}
-	}
-	for i := range size {
-		cache.Put(middle[i%len(middle)], i)
-	}
-	for i := range size {
-		cache.Remove(keys[size+i*3001%size])
-	}
-	check.Equal(t, "Len() after removing every key", cache.Len(), 0)
 }
 
 type lookup struct {

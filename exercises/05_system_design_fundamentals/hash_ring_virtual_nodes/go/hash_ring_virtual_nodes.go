@@ -19,8 +19,8 @@
 // hash 70, a lookup encounters b, a, b, a, c. The key's owner is "b", and its three replicas are b, a and c.
 //
 // How it's tested: lookups are compared with a linear scan, including with a hash function that has only 64
-// possible values. On a ring of 200,000 points, a lookup may allocate 10 kB, and O(n) lookups run into the
-// time limit. You may use the `slices` and `sort` packages.
+// possible values. On a ring of 200,000 points, a lookup may allocate 10 kB. The time per lookup is compared
+// on small and large rings. You may use the `slices` and `sort` packages.
 
 package ring
 

@@ -14,6 +14,7 @@ import (
 
 	. "exercises/05_system_design_fundamentals/hash_ring_virtual_nodes/go"
 	"kit/check"
+	"kit/problem"
 )
 
 func TestAKeyBelongsToTheNextPoint(t *testing.T) {
@@ -76,6 +77,31 @@ func TestMatchesTheModelOnRandomChanges(t *testing.T) {
 }
 
 func TestLookupsDoNotScanOrCopyTheRing(t *testing.T) {
+	lookUp := func(r *Ring, key string) {
+		r.Owner(key)
+		r.Replicas(key, 1)
+	}
+	large := evenRing(2000)
+	lookUp(large, "0")
+	if check.Allocated(func() { lookUp(large, "200000") }) > 20_000 {
+		check.Fail(t, "the memory that Owner and Replicas allocate", "at most 10 kB each", "more")
+	}
+
+	for rng, size := range problem.Growth(t, problem.LogNPerCall, 250, 32_000, "points") {
+		r := evenRing(size / 100)
+		// About a third of the keys come after the last point.
+		keys := problem.Slice(size, func(int) string { return strconv.Itoa(rng.IntN(3 * size)) })
+		lookUp(r, "0")
+		problem.LargeSequence(t, "Owner and Replicas for as many keys as there are points", func(*problem.Steps) {
+			for _, key := range keys {
+				lookUp(r, key)
+			}
+		})
+	}
+}
+
+// evenRing returns a ring with one node, whose points are at the even positions. A key is its own position.
+func evenRing(weight int) *Ring {
 	r := New(func(s string) uint64 {
 		number, isPoint := strings.CutPrefix(s, "a#")
 		n, _ := strconv.ParseUint(number, 10, 64)
@@ -84,21 +110,8 @@ func TestLookupsDoNotScanOrCopyTheRing(t *testing.T) {
 		}
 		return n
 	})
-	r.Add("a", 2000)
-	lookUp := func(key string) {
-		r.Owner(key)
-		r.Replicas(key, 1)
-	}
-	lookUp("0")
-	if check.Allocated(func() { lookUp("200000") }) > 20_000 {
-		check.Fail(t, "the memory that Owner and Replicas allocate", "at most 10 kB each", "more")
-	}
-	// The points are at the even positions below 400,000.
-	for i := range 100_000 {
-		lookUp(strconv.Itoa(100_000 + 2*i))
-		lookUp(strconv.Itoa(100_001 + 2*i))
-		lookUp(strconv.Itoa(400_000 + i))
-	}
+	r.Add("a", weight)
+	return r
 }
 
 func spread(s string) uint64 {

@@ -11,7 +11,7 @@ Measurements arrive one at a time, and a dashboard shows their median. Implement
 Example: after `addNum(6)` and `addNum(1)`, `findMedian()` returns 3.5. After `addNum(9)`, it
 returns 6.
 
-How it's tested: sequences of operations are checked by sorting. In streams of up to 40,000 values,
+How it's tested: sequences of operations are checked by sorting. In streams of up to 32,000 values,
 the median is read after each one, and the time per call may grow only slowly.
 """
 

@@ -25,7 +25,7 @@ stream = Problem(__file__, "findMedian", class_name="MedianFinder", call=add_all
 def check_stream(nums: range, expected: list[float]) -> None:
     """Checks the median after each value. A failure shows the calls that `add_all` makes."""
     scenario = f"addNum(n), then findMedian(), for each n in {nums[0]}, {nums[1]}, ..., {nums[-1]}"
-    stream.check(nums, expected=expected, seconds=2, scenario=scenario)
+    stream.check(nums, expected=expected, scenario=scenario)
 
 
 class Tests(TestCase):
@@ -64,7 +64,8 @@ class Tests(TestCase):
     def test_long_stream_is_fast_enough(self, rng, size):
         check_stream(range(size), expected=[i / 2 for i in range(size)])
 
-    def test_long_descending_stream(self):
-        # Rule 3 accepts `insort`, whose time does grow on this input.
-        medians = [20_000 - i / 2 for i in range(40_000)]
-        check_stream(range(20_000, -20_000, -1), expected=medians)
+    # Rule 3 accepts `insort`, whose time only starts to grow on longer streams than these.
+    @grows(LOG_N_PER_CALL, 64, 8_000, "values")
+    def test_long_descending_stream(self, rng, size):
+        start = size // 2
+        check_stream(range(start, start - size, -1), expected=[start - i / 2 for i in range(size)])

@@ -25,6 +25,7 @@ class Tests(TestCase):
             check(tree(values), expected=min(leaf_depths(make_tree(values))))
 
     def test_large_trees_are_fast_enough(self):
+        check(tree([0] + [0, 0, None, None] * 50), expected=2)
         check(tree([0] * 4_095), expected=12)
         check(tree([0] + [1, None] * 399), expected=400)
 

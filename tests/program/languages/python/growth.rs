@@ -47,6 +47,35 @@ fn deep_python_fails_for_growth_only_if_a_second_attempt_confirms_it() {
 
 #[test]
 #[ignore = "deep tier"]
+fn deep_python_allows_a_large_input_more_time() {
+    let project = course();
+    let tests = r#"from practice import Problem, TestCase
+
+check = Problem(__file__, "double").check
+
+
+class Tests(TestCase):
+    def test_large_input(self):
+        check([[1] * 100] * 300, expected=300)
+
+    def test_small_input(self):
+        check([[1] * 100], expected=1)
+"#;
+    write(
+        &project.course_dir().join(DIR).join("test_double.py"),
+        tests,
+    );
+    project.init(&["--language", "python"]);
+
+    let answer = "import time\nend = time.process_time() + 0.5\n\
+                  while time.process_time() < end: pass\nreturn len(n)";
+    let verdict = judge(&project, answer);
+    assert_eq!(verdict["failures"].as_array().unwrap().len(), 1);
+    assert_eq!(verdict["failures"][0]["test"], "small_input");
+}
+
+#[test]
+#[ignore = "deep tier"]
 fn deep_python_passes_for_growth_if_the_small_inputs_measure_zero() {
     let project = course();
     let stopped_clock = "import time\n\ntime.perf_counter = lambda: 0.0\n";
