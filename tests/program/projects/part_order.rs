@@ -94,3 +94,31 @@ fn a_part_names_its_files_if_the_project_has_the_starters_layout() {
     let shown = project.unwrapped(&["show", "one"]);
     assert!(!shown.contains("north.rs"), "{shown}");
 }
+
+#[test]
+fn a_final_test_waits_for_its_own_part_and_is_not_a_regression_test() {
+    let project = divided();
+    let dir = project.course_dir().join("exercises/01_basics/one");
+    for (name, from, to) in [
+        ("tests.rs", "fn east", "fn finally_east"),
+        ("exercise.toml", "[\"east\"]", "[\"finally_east\"]"),
+    ] {
+        let text = fs::read_to_string(dir.join(name)).unwrap();
+        write(&dir.join(name), &text.replace(from, to));
+    }
+    let runs = |names: &str, command: &[&str], exit_code| {
+        let log = project.path().join("log");
+        write(&log, "");
+        write(&project.own("main.sh"), &script(names));
+        project.fail(exit_code, command);
+        fs::read_to_string(log).unwrap().matches("east").count()
+    };
+    project.succeed(&["reset", "one", "--language", "sh"]);
+
+    // The filter selects north, east, south and west, whichever part is open.
+    let all = ["run", "one", "--test", "t"];
+    assert_eq!(runs("south west", &all, 1), 0);
+    assert_eq!(runs("north", &all, 1), 1);
+    assert_eq!(runs("north south west", &all, 1), 1);
+    assert_eq!(runs("north south west two", &["run", "two"], 0), 0);
+}

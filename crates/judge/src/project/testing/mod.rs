@@ -2,6 +2,7 @@
 
 pub(crate) mod deferral;
 pub(crate) mod failed_stages;
+mod final_tests;
 pub(crate) mod regressions;
 pub(crate) mod soak;
 pub(crate) mod stage_tests;

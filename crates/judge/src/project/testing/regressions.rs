@@ -7,7 +7,8 @@ use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
 use backlings_course::Exercise;
 
 use super::failed_stages::FailedStages;
-use super::stage_tests::{qualify, test_stage};
+use super::final_tests::test_regressions;
+use super::stage_tests::qualify;
 use crate::context::plan::COMPLETE;
 use crate::project::exercise::{ProjectExercise, StageRequest};
 use crate::project::service::Service;
@@ -85,7 +86,7 @@ fn run_stages(
         let quiet_request = judge.request(course, earlier, sources, stop);
         let mut result = quiet_request.new_verdict();
         result.lab_variables.clone_from(lab_variables);
-        let tested = test_stage(&quiet_request.for_stage(*earlier), service, &mut result);
+        let tested = test_regressions(&quiet_request.for_stage(*earlier), service, &mut result);
         // Returning `None` after a cancellation keeps the remaining stages from starting.
         result.catch(tested).ok()?;
         qualify(&mut result, earlier);

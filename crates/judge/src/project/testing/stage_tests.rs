@@ -5,6 +5,7 @@ use std::fs;
 use backlings_base::fs_util::{create_dir_all, entries};
 use backlings_course::{ContentHash, Exercise};
 
+use super::final_tests;
 use crate::languages::rust::{binary, compile};
 use crate::prebuilt::Executable;
 use crate::project::cache::project_cache;
@@ -44,7 +45,7 @@ pub(crate) fn test_service(
             return Ok(());
         }
     }
-    test_stage(request, service, verdict)
+    final_tests::test_last(request, service, verdict)
 }
 
 /// Runs those of one stage's tests that `filter` selects.
