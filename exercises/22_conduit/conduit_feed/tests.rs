@@ -1,6 +1,9 @@
-use blackbox::{Request, Response, Service, json};
+mod migrations;
+
+use blackbox::{Database, Request, Response, Service, json, project_dir};
 use conduit_api::{
-    Authenticate, ExpectError, User, create_article, next_millisecond, register, user_update,
+    Authenticate, ExpectError, UnreadableArticle, User, create_article, next_millisecond, register,
+    user_update,
 };
 
 fn set_up(service: Service) -> (Service, [User; 3]) {
@@ -610,4 +613,56 @@ fn the_list_rejects_an_invalid_token() {
         .about("with an invalid token")
         .send()
         .expect_error(401, "token");
+}
+
+#[test]
+fn finally_a_page_does_not_fetch_every_article() {
+    // With PostgreSQL, `conduit_queries` counts the rows instead.
+    if Database::is_provided() {
+        return;
+    }
+
+    // The oldest article matches every filter, but is far from the first page.
+    let (service, [alice, bob, _]) = set_up(Service::start());
+    follow(&service, &bob, "alice");
+    let oldest = UnreadableArticle::publish(&service, &alice, &["sql"]);
+    favorite(&service, &bob, &oldest.slug);
+    for number in 2..=25 {
+        let slug = create_article(&service, &alice, &number.to_string(), &["sql"]);
+        favorite(&service, &bob, &slug);
+    }
+    oldest.damage(&service);
+
+    for request in [
+        list(&service, "limit=2"),
+        list(&service, "limit=2&tag=sql"),
+        list(&service, "limit=2&author=alice"),
+        list(&service, "limit=2&favorited=bob"),
+        list(&service, "limit=2&tag=sql&author=alice&favorited=bob").by(&bob),
+        feed(&service, &bob, "limit=2"),
+    ] {
+        let response = request.try_send();
+        let is_intact = response.is_some_and(|page| {
+            page.status() == 200
+                && *page.at("/articlesCount") == 25
+                && page.array("/articles").len() == 2
+        });
+        if !is_intact {
+            service.fail(
+                "a page with the newest 2 of 25 articles also fetched the oldest one, which this \
+                 test had made unreadable. Filter, page and count in SQL.",
+            );
+        }
+    }
+}
+
+#[test]
+fn finally_each_migration_has_its_own_number() {
+    if let Some([first, second]) = migrations::with_the_same_number(&project_dir()) {
+        println!("Same number: {first} and {second}");
+        panic!(
+            "two migrations have the same number, so a database that has run one of them may skip \
+             the other"
+        );
+    }
 }

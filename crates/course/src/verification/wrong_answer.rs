@@ -18,10 +18,14 @@ pub struct WrongAnswer {
     diffs: Vec<FileDiff>,
 }
 
+/// Starts the diff of a file that is added.
+const NO_OLD_FILE: &str = "--- /dev/null";
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct FileDiff {
     file: String,
     diff: String,
+    is_new: bool,
 }
 
 /// A wrong answer's name and the result of parsing its file.
@@ -36,9 +40,9 @@ pub enum WrongAnswerError {
     /// The file contains no diff.
     #[error("there is no unified diff below the header (`--- a/FILE`, `+++ b/FILE`, `@@ … @@`)")]
     NoDiff,
-    /// The diff creates a file or removes one.
-    #[error("it adds or deletes a file, but a wrong answer can only change the solution's files")]
-    AddsOrDeletesFile,
+    /// The diff removes a file.
+    #[error("it deletes a file, but a wrong answer can only change or add files")]
+    DeletesFile,
     /// The diff is malformed.
     #[error("the diff for {file} is malformed: {what}")]
     Malformed {
@@ -76,16 +80,17 @@ impl WrongAnswer {
     /// Parses the contents of a wrong answer's file.
     ///
     /// # Errors
-    /// Fails if a header line or the diff is missing, or if the diff adds or deletes a file.
+    /// Fails if a header line or the diff is missing, or if the diff deletes a file.
     pub fn parse(name: &str, text: &str) -> Result<Self, WrongAnswerError> {
         let text = text.replace("\r\n", "\n");
 
-        if text.contains("\n--- /dev/null") || text.contains("\n+++ /dev/null") {
-            return Err(WrongAnswerError::AddsOrDeletesFile);
+        if text.contains("\n+++ /dev/null") {
+            return Err(WrongAnswerError::DeletesFile);
         }
 
-        // The diff begins with a line that starts with `--- a/`.
-        let (head, body) = match text.find("--- a/") {
+        // The diff begins with a line that starts with `--- a/`, unless it adds its first file.
+        let starts = ["--- a/", NO_OLD_FILE].map(|start| text.find(start));
+        let (head, body) = match starts.into_iter().flatten().min() {
             Some(at) if at == 0 || text[..at].ends_with('\n') => text.split_at(at),
             _ => (text.as_str(), ""),
         };
@@ -117,7 +122,7 @@ impl WrongAnswer {
     /// Fails if the diff is malformed or doesn't apply.
     pub fn apply(&self, solution: &[File]) -> Result<Vec<File>, WrongAnswerError> {
         let mut files = solution.to_vec();
-        for FileDiff { file, diff } in &self.diffs {
+        for FileDiff { file, diff, is_new } in &self.diffs {
             let malformed = |what: String| WrongAnswerError::Malformed {
                 file: file.clone(),
                 what,
@@ -128,6 +133,10 @@ impl WrongAnswer {
                 return Err(malformed("it has no `@@` hunk".into()));
             }
 
+            if *is_new {
+                files.retain(|other| other.name != *file);
+                files.push(File::new(file, ""));
+            }
             let target = files
                 .iter_mut()
                 .find(|candidate| candidate.name == *file)
@@ -246,19 +255,21 @@ fn header_value(head: &str, key: &'static str) -> Result<String, WrongAnswerErro
     }
 }
 
-/// Splits a diff into one diff per file, at each `--- a/FILE` line that is followed by
-/// `+++ b/FILE`.
+/// Splits a diff into one diff per file, at each `--- a/FILE` or `--- /dev/null` line that is
+/// followed by `+++ b/FILE`.
 fn split_by_file(body: &str) -> Vec<FileDiff> {
     let lines: Vec<&str> = body.split_inclusive('\n').collect();
     let mut diffs: Vec<FileDiff> = Vec::new();
     for (index, line) in lines.iter().enumerate() {
         let next = lines.get(index + 1).unwrap_or(&"");
-        if let Some(path) = line.strip_prefix("--- a/")
-            && next.starts_with("+++ b/")
+        let is_new = line.starts_with(NO_OLD_FILE);
+        if let Some(new_path) = next.strip_prefix("+++ b/")
+            && let Some(path) = line.strip_prefix("--- a/").or(is_new.then_some(new_path))
         {
             diffs.push(FileDiff {
                 file: path.split('\t').next().unwrap_or(path).trim().into(),
                 diff: line.to_string(),
+                is_new,
             });
         } else if let Some(last) = diffs.last_mut() {
             last.diff.push_str(line);
@@ -373,16 +384,21 @@ mod tests {
     }
 
     #[test]
-    fn diff_that_adds_or_deletes_a_file_is_rejected() {
+    fn diff_can_add_a_file_but_not_delete_one() {
         let addition = "--- /dev/null\n+++ b/z.rs\n@@ -0,0 +1 @@\n+one\n";
         let deletion = "--- a/y.rs\n+++ /dev/null\n@@ -1,2 +0,0 @@\n-one\n-two\n";
-
-        for change in [addition, deletion] {
+        let with = |change: &str| {
             let as_first = DIFF.replace("--- a/", &format!("{change}--- a/"));
-            for text in [as_first, format!("{DIFF}{change}")] {
-                let parsed = WrongAnswer::parse("x", &text);
-                assert_eq!(parsed, Err(WrongAnswerError::AddsOrDeletesFile), "{text}");
-            }
+            [as_first, format!("{DIFF}{change}")].map(|text| WrongAnswer::parse("x", &text))
+        };
+
+        for parsed in with(addition) {
+            let files = parsed.unwrap().apply(&solution()).unwrap();
+            assert_eq!(files[0].bytes, b"one\nthree\n");
+            assert_eq!(files[2], File::new("z.rs", "one\n"));
+        }
+        for parsed in with(deletion) {
+            assert_eq!(parsed, Err(WrongAnswerError::DeletesFile));
         }
     }
 

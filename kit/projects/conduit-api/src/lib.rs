@@ -4,7 +4,9 @@ mod checks;
 mod dotenv;
 mod requests;
 mod shutdown;
+mod sqlite;
 mod timestamps;
+mod unreadable;
 
 pub use checks::{ExpectError, earlier_tags, expect_new_tags, expect_tags};
 pub use dotenv::{EnvDefault, dotenv_sets};
@@ -14,4 +16,6 @@ pub use requests::{
     user_fields, user_update, with, without,
 };
 pub use shutdown::has_stopped_accepting;
+pub use sqlite::{SchemaObject, schema};
 pub use timestamps::{expect_current_time, expect_never_updated, next_millisecond, timestamp};
+pub use unreadable::UnreadableArticle;

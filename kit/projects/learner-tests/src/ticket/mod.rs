@@ -2,12 +2,11 @@
 
 mod compiler_settings;
 pub mod load_test;
-mod sqlite;
 mod upgrade;
 
 use std::sync::OnceLock;
 
-pub use sqlite::{SchemaObject, schema};
+pub use conduit_api::{SchemaObject, schema};
 pub use upgrade::{start_released, upgrade};
 
 /// Shows a performance ticket's figures with the verdict, whether it passes or fails. `rows` is an

@@ -1,9 +1,9 @@
-//! Reads the schema and the row counts from the service's SQLite file, to check what no response
-//! shows. Linking SQLite instead would add a long C build to every learner's first ticket.
+//! Reads the schema and the rows in the service's SQLite file, to check what no response shows.
+//! Linking SQLite instead would add a long C build to the tests.
 //!
 //! The format is described at <https://www.sqlite.org/fileformat2.html>.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::fs;
 
 use blackbox::Service;
@@ -37,16 +37,16 @@ pub fn schema(service: &Service) -> BTreeMap<String, SchemaObject> {
 }
 
 /// The current version of each page, by its number.
-struct Pages<'a>(HashMap<usize, &'a [u8]>);
+pub(crate) struct Pages<'a>(BTreeMap<usize, &'a [u8]>);
 
 impl<'a> Pages<'a> {
-    fn new(file: &'a [u8], wal: &'a [u8]) -> Option<Self> {
+    pub(crate) fn new(file: &'a [u8], wal: &'a [u8]) -> Option<Self> {
         let size = match integer(file.get(16..18)?) {
             0 => return None,
             1 => 1 << 16,
             size => size,
         };
-        let mut pages: HashMap<_, _> = (1..).zip(file.chunks_exact(size)).collect();
+        let mut pages: BTreeMap<_, _> = (1..).zip(file.chunks_exact(size)).collect();
         let frames = wal.get(WAL_HEADER..).unwrap_or_default();
         let frames = frames.chunks_exact(FRAME_HEADER + size);
         let mut uncommitted = Vec::new();
@@ -58,6 +58,26 @@ impl<'a> Pages<'a> {
             }
         }
         Some(Self(pages))
+    }
+
+    /// Returns a database file that needs no write-ahead log.
+    pub(crate) fn checkpoint(&self) -> Vec<u8> {
+        let mut file = Vec::new();
+        for (number, page) in &self.0 {
+            file.resize((number - 1) * page.len(), 0);
+            file.extend_from_slice(page);
+        }
+        file
+    }
+
+    /// Returns the cells with the rows of all tables.
+    pub(crate) fn all_rows(&self) -> Vec<&'a [u8]> {
+        let root = |row| match columns(row)?[..] {
+            [b"table", _, _, root, _] => Some(integer(root)),
+            _ => None,
+        };
+        let roots = self.rows(1).into_iter().flatten().filter_map(root);
+        roots.filter_map(|it| self.rows(it)).flatten().collect()
     }
 
     fn schema(&self) -> Option<BTreeMap<String, SchemaObject>> {
@@ -105,15 +125,23 @@ impl<'a> Pages<'a> {
     }
 }
 
-/// Returns the bytes of each column in a row of the schema table, as far as they are on its page.
-fn columns(mut cell: &[u8]) -> Option<Vec<&[u8]>> {
+/// Splits a row into its header, which has its own size and each column's type, and the rest of the
+/// page, which starts with the values.
+pub(crate) fn header_and_values(mut cell: &[u8]) -> Option<(&[u8], &[u8])> {
     let _size_and_row_id = [varint(&mut cell)?, varint(&mut cell)?];
-    let (mut types, mut values) = cell.split_at_checked(varint(&mut { cell })?)?;
+    cell.split_at_checked(varint(&mut { cell })?)
+}
+
+/// Returns the bytes of each column in a row, as far as they are on its page.
+pub(crate) fn columns(cell: &[u8]) -> Option<Vec<&[u8]>> {
+    let (mut types, mut values) = header_and_values(cell)?;
     let _header_size = varint(&mut types)?;
     let mut columns = Vec::new();
     while let Some(serial_type) = varint(&mut types) {
         let size = match serial_type {
             0..=4 => serial_type,
+            5 => 6,
+            6 | 7 => 8,
             12.. => (serial_type - 12) / 2,
             _ => 0,
         };
@@ -151,7 +179,7 @@ mod tests {
             // The root's rightmost child is page 4, and its one cell, at offset 14, points to page 3.
             let root = [interior, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 4, 0, 14, 0, 0, 0, 3];
             let two_rows = [leaf, 0, 0, 0, 2, 0, 0, 0, 0, 12, 0, 13, 0, 0];
-            let pages = Pages(HashMap::from([
+            let pages = Pages(BTreeMap::from([
                 (2, &root[..]),
                 (3, &two_rows),
                 (4, &two_rows),
