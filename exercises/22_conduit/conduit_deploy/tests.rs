@@ -3,6 +3,7 @@ mod docker;
 mod kubernetes;
 mod postgres;
 mod project;
+mod simulation;
 mod validation;
 
 use std::time::Duration;
@@ -175,6 +176,14 @@ fn the_build_gets_the_source_code_but_no_data_or_secrets() {
 }
 
 #[test]
+fn finally_the_image_builds_and_starts() {
+    if let Err(reason) = simulation::start_image() {
+        println!("{reason}");
+        panic!("the image doesn't build, or its command doesn't start your service");
+    }
+}
+
+#[test]
 fn the_manifest_runs_a_pinned_image_directly_and_not_as_root() {
     let manifest = Manifest::read();
     assert!(
@@ -191,6 +200,18 @@ fn the_manifest_runs_a_pinned_image_directly_and_not_as_root() {
         "the pod won't start, because runAsNonRoot needs a numeric USER or runAsUser"
     );
     check_command(&manifest.command(), "the container");
+}
+
+#[test]
+fn finally_the_cluster_does_not_pull_a_local_image() {
+    let manifest = Manifest::read();
+    let container = manifest.container();
+    let image = text(&container["image"]);
+    let is_local = !image.contains('/') || image.starts_with("localhost/");
+    assert!(
+        !is_local || container["imagePullPolicy"] != "Always",
+        "ErrImagePull: imagePullPolicy is Always, but the image is in no registry"
+    );
 }
 
 #[test]
@@ -229,6 +250,17 @@ fn a_service_reaches_the_port_that_conduit_listens_on() {
         entries.any(forwards),
         "the Service's targetPort isn't the TCP port that Conduit listens on (PORT, or 8080)"
     );
+}
+
+#[test]
+fn finally_the_pod_starts_and_accepts_connections() {
+    // A broken image is the other test's failure.
+    if let Err(reason) = simulation::start_pod(&Manifest::read())
+        && simulation::start_image().is_ok()
+    {
+        println!("{reason}");
+        panic!("with the manifest's settings, the container doesn't serve on its port");
+    }
 }
 
 #[test]
@@ -313,6 +345,28 @@ fn the_data_outlives_the_pod() {
     assert!(
         modes.iter().any(|mode| text(mode).starts_with("ReadWrite")),
         "the claim needs a writable access mode, such as ReadWriteOnce"
+    );
+}
+
+#[test]
+fn finally_the_user_may_write_to_the_volume() {
+    if Database::is_provided() {
+        return;
+    }
+
+    let manifest = Manifest::read();
+    let pod = manifest.pod();
+    let changes_permissions = |container: &Value| {
+        let command = format!("{} {}", container["command"], container["args"]);
+        let has_volume = !items(&container["volumeMounts"]).is_empty();
+        has_volume && (command.contains("chown") || command.contains("chmod"))
+    };
+    assert!(
+        pod["securityContext"]["fsGroup"].is_u64()
+            || items(&pod["initContainers"])
+                .iter()
+                .any(changes_permissions),
+        "a new volume belongs to root, so set fsGroup in the pod's securityContext"
     );
 }
 

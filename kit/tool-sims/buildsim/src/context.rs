@@ -2,11 +2,14 @@
 
 use crate::filesystem::{Content, File, Files};
 use crate::path;
+use crate::project::Project;
 
 /// The directory that is sent to the builder.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
     pub(crate) files: Files,
+    /// The learner's own project, or `None` for `shop`.
+    pub(crate) project: Option<Project>,
 }
 
 impl Context {
@@ -17,6 +20,17 @@ impl Context {
             path,
             File {
                 modified,
+                ..File::text(text)
+            },
+        );
+    }
+
+    /// Writes an executable text file, with a modification time before all builds.
+    pub fn write_script(&mut self, path: &str, text: &str) {
+        self.put(
+            path,
+            File {
+                mode: 0o755,
                 ..File::text(text)
             },
         );

@@ -22,6 +22,14 @@ impl Error {
         }
     }
 
+    /// Says what was being done when a real failure happened.
+    pub(crate) fn during(self, activity: &str) -> Self {
+        match self {
+            Self::Refused(why) => Self::Refused(format!("{activity}: {why}")),
+            unknown => unknown,
+        }
+    }
+
     /// Adds the failing step to the message.
     pub(crate) fn at(self, step: &str) -> Self {
         match self {

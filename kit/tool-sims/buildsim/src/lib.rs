@@ -2,9 +2,9 @@
 //!
 //! Nothing is executed or downloaded. A [`Builder`] applies each step to an in-memory filesystem,
 //! using `shellsim` and models of the common base images and the commands of a Rust, Python or Go
-//! build. The project is always the course's sample service, `shop`. Sizes are approximate, and CPU
-//! architectures are not distinguished. For any other project, an [`Outline`] checks a Dockerfile's
-//! instructions without running them.
+//! build. Its project is the course's sample service, `shop`. Sizes are approximate, and CPU
+//! architectures are not distinguished. [`check_project`] builds and starts a learner's own project
+//! with the same models, and an [`Outline`] reads any Dockerfile's instructions without running them.
 //!
 //! There are two kinds of [`Error`]: `Refused` means that the real tool would also fail, and
 //! `Unknown` means that the simulator does not support the input. Packages, options and Compose
@@ -24,6 +24,7 @@ mod heredoc;
 mod image;
 mod image_config;
 mod outline;
+mod project;
 mod run;
 mod shell;
 
@@ -37,6 +38,7 @@ pub use filesystem::{Content, File, Linking, MB, Program};
 pub use heredoc::wrap_heredocs;
 pub use image::{Image, Layer, Started};
 pub use outline::Outline;
+pub use project::{Container, check_project};
 
 #[cfg(test)]
 mod tests;

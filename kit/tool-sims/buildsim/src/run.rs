@@ -43,6 +43,7 @@ impl Job<'_, '_> {
             let mut shell = Shell::new(image)?;
             shell.vars.extend(vars);
             shell.clock = job.builder.clock;
+            shell.project.clone_from(&job.context.project);
             let covered = job.attach(&mut shell, &mounts)?;
             shell.start(&argv)?;
             if shell.events.started.as_ref().is_some_and(|started| {

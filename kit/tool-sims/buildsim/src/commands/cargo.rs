@@ -9,6 +9,7 @@ use crate::base_images::{CARGO_BIN, LIBC, RUST_VERSION, TARGETS, minor_version};
 use crate::error::{Result, refused, unsupported};
 use crate::filesystem::{Content, File, Linking, MB, Program, digest};
 use crate::path;
+use crate::project::rust;
 use crate::shell::Shell;
 
 /// The minimum glibc version (2.N) that `shop` requires.
@@ -60,7 +61,7 @@ pub(super) fn cargo(shell: &mut Shell, words: &[&str]) -> Result {
     }
     let mut args = call.args;
     args.operands.insert(0, subcommand);
-    check_selection(&args)?;
+    check_selection(shell, &args)?;
     if let Some(manifest) = args.value("--manifest-path") {
         shell.dir = path::parent(&shell.path(manifest));
     }
@@ -99,20 +100,29 @@ pub(super) fn cargo(shell: &mut Shell, words: &[&str]) -> Result {
     }
 }
 
+/// Returns the name of the package and its binary.
+fn package(shell: &Shell) -> String {
+    let project = shell.project.as_ref();
+    let manifest = project.and_then(|project| project.files.text("/Cargo.toml"));
+    let name = manifest.and_then(|manifest| rust::setting(manifest, "name"));
+    name.unwrap_or("shop").into()
+}
+
 /// Checks that the project has the package, the binary and the features that the options select.
-fn check_selection(args: &Args) -> Result {
+fn check_selection(shell: &Shell, args: &Args) -> Result {
+    let package = package(shell);
     if args
         .values("--bin -p --package")
         .iter()
-        .any(|name| *name != "shop")
+        .any(|name| *name != package)
     {
-        return refused("cargo: the only package and binary is `shop`");
+        return refused(format!("cargo: the only package and binary is `{package}`"));
     }
     let lists = args.values("-F --features");
     let mut features = lists.iter().flat_map(|list| list.split([',', ' ']));
     match features.find(|name| !matches!(*name, "" | "default") && !name.contains('/')) {
         Some(name) => refused(format!(
-            "cargo: `shop` does not contain the feature `{name}`"
+            "cargo: `{package}` does not contain the feature `{name}`"
         )),
         None => Ok(()),
     }
@@ -324,10 +334,11 @@ fn build(shell: &mut Shell, args: &Args) -> Result<String> {
         },
         id,
     ) = dependencies(shell, args)?;
+    let name = package(shell);
     let (compiled, stamp, program) = (
-        format!("{out}/deps/shop-{id}"),
-        format!("{out}/.fingerprint/shop-{id}/bin-shop"),
-        format!("{out}/shop"),
+        format!("{out}/deps/{}-{id}", name.replace('-', "_")),
+        format!("{out}/.fingerprint/{name}-{id}/bin-{name}"),
+        format!("{out}/{name}"),
     );
     let Some(source) = read(shell, "src/main.rs") else {
         return Ok(program);
@@ -336,6 +347,9 @@ fn build(shell: &mut Shell, args: &Args) -> Result<String> {
     if time(&compiled).is_none() || time("src/main.rs") > time(&stamp) {
         if !source.contains("fn main") {
             return refused("cargo: `main` function not found in src/main.rs");
+        }
+        if let Some(project) = &shell.project {
+            rust::check_build(shell, project, linking)?;
         }
         shell.write(
             &compiled,
@@ -363,7 +377,7 @@ fn install(shell: &mut Shell, args: &Args) -> Result {
     shell.dir = shell.path(project);
     let program = build(shell, args)?;
     shell.write(
-        &path::join(&root, "bin/shop"),
+        &path::join(&root, &format!("bin/{}", package(shell))),
         shell.files.need(&program)?.clone(),
     )
 }
@@ -373,7 +387,8 @@ fn clean(shell: &mut Shell, args: &Args) -> Result {
         target_dir, out, ..
     } = plan(shell, args)?;
     let patterns = if args.has("-p --package") {
-        vec![format!("{out}/shop"), format!("{out}/*/shop-*")]
+        let name = package(shell);
+        vec![format!("{out}/{name}"), format!("{out}/*/{name}-*")]
     } else if args.has("-r --release --profile") {
         vec![out]
     } else {

@@ -1,4 +1,5 @@
-//! Simulates the `go` command for a module with one package and one dependency.
+//! Simulates the `go` command for `shop`, which has one package and one dependency, or for a
+//! learner's own module.
 
 use shellsim::among;
 use simkit::note;
@@ -6,8 +7,10 @@ use simkit::note;
 use super::packages::{self, C_HEADERS};
 use crate::base_images::{GO_VERSION, LIBC, minor_version};
 use crate::error::{Result, refused, unsupported};
-use crate::filesystem::{Content, File, Linking, MB, Program, digest};
+use crate::filesystem::{Content, File, Files, Linking, MB, Program, digest};
 use crate::path;
+use crate::project::Project;
+use crate::project::go::{self as own, module_path};
 use crate::shell::Shell;
 
 /// The file that `go env -w` writes to.
@@ -57,6 +60,7 @@ fn subcommand(shell: &mut Shell, words: &[&str]) -> Result {
             let text = format!("{old}{}\n", settings.join("\n"));
             shell.write(SETTINGS, File::text(&text))
         }
+        ["test" | "vet", ..] if shell.project.is_some() => download(shell),
         ["test" | "vet", args @ ..] => {
             // These subcommands also take flags after the packages.
             let mut flags = Flags::parse(args)?;
@@ -74,13 +78,16 @@ fn subcommand(shell: &mut Shell, words: &[&str]) -> Result {
                 return download(shell);
             }
 
-            let program = compile(shell, &flags)?;
-            let name = if flags.names_file() { "main" } else { "shop" };
+            let (name, program) = match shell.project.clone() {
+                Some(project) => compile_project(shell, &project, &flags)?,
+                None if flags.names_file() => ("main".into(), compile(shell, &flags)?),
+                None => ("shop".into(), compile(shell, &flags)?),
+            };
             let output = match (*subcommand, flags.value("o"), shell.var("GOBIN")) {
                 ("install", _, "") => format!("{}/bin/{name}", shell.var("GOPATH")),
                 ("install", _, dir) => format!("{dir}/{name}"),
                 (_, dir, _) if dir.ends_with('/') || shell.files.is_dir(&shell.path(dir)) => {
-                    path::join(&shell.path(dir), name)
+                    path::join(&shell.path(dir), &name)
                 }
                 (_, file, _) => file.into(),
             };
@@ -135,8 +142,12 @@ impl<'a> Flags<'a> {
     /// Returns whether the command only compiles dependencies, in order to cache them.
     fn only_names_dependencies(&self, shell: &Shell) -> bool {
         let manifest = shell.files.text(&shell.path("go.mod")).unwrap_or_default();
-        let is_dependency =
-            |name: &&str| *name == "std" || name.contains('/') && among(name, manifest);
+        let words = manifest.split_whitespace();
+        let modules = words.filter(|it| it.contains('/') && *it != module_path(manifest));
+        let is_dependency = |name: &&str| {
+            let has_package = |module: &str| module != "//" && path::below(module, name).is_some();
+            *name == "std" || modules.clone().any(has_package)
+        };
         !self.packages.is_empty() && self.packages.iter().all(is_dependency)
     }
 
@@ -148,6 +159,10 @@ impl<'a> Flags<'a> {
 /// Returns the text of go.mod, if the toolchain is recent enough for it.
 fn manifest(shell: &Shell) -> Result<&str> {
     let Some(manifest) = shell.files.text(&shell.path("go.mod")) else {
+        let mut manifests = shell.files.0.keys().filter(|it| it.ends_with("/go.mod"));
+        if manifests.any(|it| path::below(&path::parent(it), &shell.dir).is_some()) {
+            return unsupported("running go in a subdirectory", "Run it next to go.mod.");
+        }
         return refused(format!("go: go.mod file not found in {}", shell.dir));
     };
 
@@ -174,7 +189,8 @@ fn tidy(shell: &mut Shell) -> Result {
     let lines = manifest(shell)?.lines();
     let kept = Vec::from_iter(lines.filter(|line| !line.starts_with("require "))).join("\n");
 
-    if shell.files.get(&shell.path("main.go")).is_none() {
+    let files = shell.files.subtree(&shell.dir);
+    if !files.iter().any(|(name, _)| name.ends_with(".go")) {
         shell.write_text("go.mod", &kept, false)?;
         return shell.write_text("go.sum", "", false);
     }
@@ -235,19 +251,49 @@ fn compile(shell: &mut Shell, flags: &Flags) -> Result<File> {
         source,
         lock,
         release: !flags.value("gcflags").contains("-N"),
-        linking: linking(shell, flags)?,
+        linking: linking(shell, flags, false)?,
     };
     Ok(File::new(Content::Program(program), 8 * MB))
 }
 
+/// Returns the binary's default name and its contents.
+fn compile_project(shell: &mut Shell, project: &Project, flags: &Flags) -> Result<(String, File)> {
+    download(shell)?;
+    let package = own::load(shell, project, flags.packages)?;
+
+    let sums = |files: &Files, path: &str| files.text(path).is_some_and(|it| !it.is_empty());
+    let lacks_sums = sums(&project.files, "/go.sum") && !sums(&shell.files, &shell.path("go.sum"));
+    if lacks_sums && flags.value("mod").is_empty() && !shell.files.is_dir(&shell.path("vendor")) {
+        return refused("go: missing go.sum entry for a module that your code imports");
+    }
+    if shell.var("GOOS") != "linux" {
+        return refused("go: a binary for this GOOS can't run in a Linux container");
+    }
+
+    let linking = linking(shell, flags, package.needs_cgo)?;
+    let program = Program {
+        source: package.source,
+        lock: None,
+        release: true,
+        linking,
+    };
+    Ok((package.name, File::new(Content::Program(program), 8 * MB)))
+}
+
 /// The `net` package uses the C library if cgo is enabled, which is the default if there is a C
 /// compiler.
-fn linking(shell: &Shell, flags: &Flags) -> Result<Linking> {
+fn linking(shell: &Shell, flags: &Flags, needs_cgo: bool) -> Result<Linking> {
     let uses_cgo = match (shell.var("CGO_ENABLED"), shell.files.get("/usr/bin/gcc")) {
         ("1", None) => return refused("cgo: C compiler \"gcc\" not found"),
         ("0", _) | (_, None) => false,
-        _ => !flags.value("tags").contains("netgo"),
+        _ => needs_cgo || !flags.value("tags").contains("netgo"),
     };
+    if needs_cgo && !uses_cgo {
+        return refused(
+            "go: go-sqlite3 requires cgo, so this program would fail at startup. Build it with a C \
+             compiler, and without CGO_ENABLED=0",
+        );
+    }
     if uses_cgo && shell.files.get(C_HEADERS).is_none() {
         return packages::missing_c_headers(&shell.files, "go: compiling runtime/cgo failed");
     }

@@ -6,9 +6,10 @@ use simkit::limitation;
 use super::packages::Distribution::{Alpine, Debian};
 use super::{BASIC, OPTIONAL, packages};
 use crate::base_images::LIBC;
-use crate::error::{Result, refused, unsupported};
+use crate::error::{Error, Result, refused, unsupported};
 use crate::filesystem::{Content, EXECUTE, Files, Linking};
 use crate::path;
+use crate::project::programs::is_certainly_missing;
 use crate::shell::Shell;
 
 pub(crate) const GLIBC_LOADER: &str = "/lib64/ld-linux-x86-64.so.2";
@@ -25,7 +26,10 @@ pub(crate) fn load(shell: &Shell, name: &str) -> Result<(String, Content)> {
         .split(':')
         .map(|dir| path::join(&shell.path(dir), name));
     let Some((file, path)) = places.find_map(|path| Some((shell.files.get(&path)?, path))) else {
-        return missing(&shell.files, name);
+        return match missing(&shell.files, name) {
+            Err(Error::Unknown(_)) if is_certainly_missing(shell, name) => not_found(name),
+            other => other,
+        };
     };
     if file.is_dir() {
         return refused(format!("exec {path}: is a directory"));
@@ -110,14 +114,18 @@ fn missing<T>(files: &Files, name: &str) -> Result<T> {
                 "The exercise can be solved without that package, so remove it and its uses.",
             );
         }
-        return refused(format!(
-            "exec {name:?}: executable file not found in this image"
-        ));
+        return not_found(name);
     }
     unsupported(
         format!("the command `{name}`"),
         "The exercise can be solved without it, so remove it.",
     )
+}
+
+fn not_found<T>(name: &str) -> Result<T> {
+    refused(format!(
+        "exec {name:?}: executable file not found in this image"
+    ))
 }
 
 /// Names the replacement for a command that belongs to another distribution.

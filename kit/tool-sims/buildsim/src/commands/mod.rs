@@ -35,6 +35,7 @@ pub(crate) fn run(shell: &mut Shell, name: &str, args: &[&str]) -> Result<String
             refused("the command only starts a shell, which has nothing to run")
         }
         ("sh" | "ash" | "bash", _) => {
+            shell.events.ran_shell = true;
             // On Debian and Ubuntu, `sh` is dash. BusyBox's has most of bash's extensions.
             let posix = name == "sh" && Distribution::Debian.is_base_of(&shell.files);
             shell.delegate(name, args, |call, host| {

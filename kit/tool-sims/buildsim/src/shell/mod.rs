@@ -8,6 +8,7 @@ use crate::error::{Result, refused, unsupported};
 use crate::filesystem::{Content, File, Files, READ, User, WRITE};
 use crate::image::{Image, Started};
 use crate::path;
+use crate::project::Project;
 use expand::Vars;
 
 /// The events observed while running commands.
@@ -16,6 +17,7 @@ pub(crate) struct Events {
     pub compiled_dependencies: bool,
     pub started: Option<Started>,
     pub asked_for_health: bool,
+    pub ran_shell: bool,
     /// Whether psql ran a query whose result isn't simulated.
     pub skipped_query: bool,
 }
@@ -32,6 +34,8 @@ pub(crate) struct Shell {
     /// The standard input of the current program.
     pub input: String,
     pub events: Events,
+    /// The learner's own project, or `None` for `shop`.
+    pub project: Option<Project>,
     depth: usize,
 }
 
@@ -50,6 +54,7 @@ impl Shell {
             waiting_shells: 0,
             input: String::new(),
             events: Events::default(),
+            project: None,
             depth: 0,
         })
     }
@@ -144,7 +149,13 @@ impl Shell {
                 python::run(self, &path, &tool, args)
             }
             Content::Tool(tool, _) => commands::run(self, &tool, args),
-            Content::Program(program) => probes::shop(self, program, args),
+            Content::Program(program) => match &self.project {
+                // The arguments of a learner's program are its own business.
+                Some(project) => project
+                    .expect_container(name)
+                    .and_then(|()| probes::shop(self, program, &[])),
+                None => probes::shop(self, program, args),
+            },
             Content::Text(text) if text.starts_with("#!") => {
                 let interpreter = text[2..].lines().take(1).flat_map(str::split_whitespace);
                 self.start(

@@ -1,6 +1,7 @@
 mod distributions;
 mod languages;
 mod outline;
+mod projects;
 mod python_tools;
 
 use crate::{Build, Builder, Context, Error, MB};

@@ -162,6 +162,6 @@ impl Package {
 
 /// Returns the name of the module that a requirement provides.
 pub(super) fn module(requirement: &str) -> &str {
-    let name = requirement.split(['=', '<', '>', '~', '[']).next();
+    let name = requirement.split(['=', '<', '>', '~', '!', '[']).next();
     name.unwrap_or_default().trim_end_matches("-binary")
 }

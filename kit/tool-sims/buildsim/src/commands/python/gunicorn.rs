@@ -14,7 +14,7 @@ use crate::shell::Shell;
 use crate::shell::expand::{self, Vars};
 
 /// The options of the version in the project's requirements.txt.
-const SYNTAX: Syntax = Syntax {
+pub(super) const SYNTAX: Syntax = Syntax {
     command: "gunicorn",
     valued: "-c --config -b --bind --backlog -w --workers -k --worker-class --threads \
         --worker-connections --max-requests --max-requests-jitter -t --timeout --graceful-timeout \
@@ -111,7 +111,7 @@ pub(super) fn run(shell: &mut Shell, python: &Environment, words: &[&str]) -> Re
 }
 
 /// Returns the words of `GUNICORN_CMD_ARGS`, without their quotes.
-fn extra_words(shell: &Shell) -> Result<Vec<String>> {
+pub(super) fn extra_words(shell: &Shell) -> Result<Vec<String>> {
     let words = expand::split(shell.var("GUNICORN_CMD_ARGS"))?;
     let unquote = |word| expand::expand(word, &Vars::new());
     words.into_iter().map(unquote).collect()

@@ -3,8 +3,10 @@
 pub(crate) mod environment;
 mod expression;
 mod gunicorn;
+mod imports;
 mod pip;
 mod script;
+mod service;
 mod shop;
 pub(crate) mod uv;
 
@@ -42,10 +44,13 @@ fn run_file(shell: &mut Shell, python: &Environment, file: &str, args: &[&str]) 
         return refused(format!("python: can't open file {}", shell.path(file)));
     };
 
-    match environment::module_of_script(&text) {
-        Some(module) => run_module(shell, python, module, args),
-        None if shop::is_shop(&text) => shop::run(shell, python, text, args),
-        None => script::run(shell, python, &text),
+    match (environment::module_of_script(&text), shell.project.clone()) {
+        (Some(module), _) => run_module(shell, python, module, args),
+        (None, Some(project)) => {
+            service::run_file(shell, python, &project, file).map(|()| String::new())
+        }
+        _ if shop::is_shop(&text) => shop::run(shell, python, text, args),
+        _ => script::run(shell, python, &text),
     }
 }
 
@@ -56,15 +61,16 @@ fn run_module(
     words: &[&str],
 ) -> Result<String> {
     let args = Args::new(words, "--prompt -p --python");
-    match (name, &args.operands[..]) {
-        ("pip", _) => pip::pip(shell, python, words)?,
-        ("venv" | "virtualenv", [dir]) => {
+    match (name, &args.operands[..], shell.project.clone()) {
+        ("pip", ..) => pip::pip(shell, python, words)?,
+        ("venv" | "virtualenv", [dir], _) => {
             python.create_virtual(shell, dir, &args, !args.has("--without-pip"))?;
         }
-        ("compileall", _) => {}
-        ("gunicorn", _) if words == ["--version"] => drop(python.import(shell, name)?),
-        ("gunicorn", _) => return gunicorn::run(shell, python, words),
-        ("shop", _) => return shop::run(shell, python, shop::source(shell, python, name)?, words),
+        ("compileall", ..) => {}
+        (.., Some(project)) => service::run_module(shell, python, &project, name, words)?,
+        ("gunicorn", ..) if words == ["--version"] => drop(python.import(shell, name)?),
+        ("gunicorn", ..) => return gunicorn::run(shell, python, words),
+        ("shop", ..) => return shop::run(shell, python, shop::source(shell, python, name)?, words),
         _ => {
             let rewrite = "Install the packages with pip, and serve the shop with Gunicorn.";
             return unsupported(format!("running `{name}`"), rewrite);

@@ -110,6 +110,16 @@ pub(super) fn requirements(shell: &Shell, named: &[&str], files: &[&str]) -> Res
         };
         wanted.extend(text.replace("\\\n", "").lines().filter_map(requirement_in));
     }
+
+    for requirement in &mut wanted {
+        if !requirement.contains('/') && !requirement.ends_with(".whl") {
+            *requirement = requirement.to_lowercase().replace('_', "-");
+        }
+    }
+    // FastAPI's extras include its server.
+    if wanted.iter().any(|it| it.starts_with("fastapi[")) {
+        wanted.push("uvicorn".into());
+    }
     Ok(wanted)
 }
 
@@ -164,6 +174,10 @@ fn obtain(shell: &Shell, python: &Environment, args: &Args, requirement: &str) -
     let local = wheels.next().unwrap_or(requirement.into());
     if let Some(package) = Package::read(shell, &local) {
         return Ok(package);
+    }
+    let is_local = requirement.starts_with(['.', '/']) && !requirement.ends_with(".whl");
+    if is_local && shell.project.is_some() && shell.files.is_dir(&shell.path(module(requirement))) {
+        return unsupported("installing the project itself with pip", "");
     }
     if args.has("--no-index")
         || requirement.starts_with(['.', '/'])
