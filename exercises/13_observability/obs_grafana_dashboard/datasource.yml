@@ -29,6 +29,8 @@
 #    to 100).
 # 6. The grid is 24 columns wide. Each panel has a `type`, fits within the grid, and doesn't overlap
 #    another panel.
+# 7. The panels of rule 2 have a built-in type that shows a query's result, such as `timeseries`,
+#    `stat`, `gauge` or `table`.
 #
 # Example: if 400 of 1,000,000 requests returned 5xx, Budget shows 0.6 with the unit `percentunit`.
 #

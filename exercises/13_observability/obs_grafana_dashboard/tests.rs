@@ -143,6 +143,19 @@ fn budget_covers_thirty_days() {
 }
 
 #[test]
+fn every_panel_shows_its_query() {
+    let dashboard = dashboard();
+    for title in ["Traffic", "Errors", "p50", "p99", "Saturation", "Budget"] {
+        // A missing panel is another test's failure.
+        let name = find_panel(&dashboard, title).and_then(|panel| panel["type"].as_str());
+        if let Some(Err(error)) = name.map(grafana::check_shows_metrics) {
+            println!("The type of {title} is {}", name.unwrap_or_default());
+            panic!("{error}");
+        }
+    }
+}
+
+#[test]
 fn panels_fit_grid_without_overlapping() {
     let dashboard = dashboard();
     for panel in grafana::panels(&dashboard) {
@@ -347,13 +360,16 @@ fn world() -> Store {
     store
 }
 
+fn find_panel<'a>(dashboard: &'a Value, title: &str) -> Option<&'a Value> {
+    let mut panels = grafana::panels(dashboard).into_iter();
+    panels.find(|panel| panel["title"] == title && panel["type"] != "row")
+}
+
 /// Asserts that the panel shows the same values as the `model` query, in which `@` stands for the
 /// selected series and `#` for the window.
 fn check(title: &str, units: &[(&str, f64)], model: &str) {
     let dashboard = dashboard();
-    let panel = grafana::panels(&dashboard)
-        .into_iter()
-        .find(|panel| panel["title"] == title && panel["type"] != "row")
+    let panel = find_panel(&dashboard, title)
         .unwrap_or_else(|| panic!("expected a panel titled {title}, got none"));
     let queries =
         grafana::visible_queries(panel).unwrap_or_else(|error| panic!("{title}: {error}"));

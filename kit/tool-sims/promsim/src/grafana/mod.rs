@@ -11,11 +11,13 @@ use simkit::{limitation, note};
 use crate::error::{Result, invalid, unsupported};
 pub use variables::Variables;
 
-/// The panel types that Grafana includes, and the old ones that it converts.
-const PANEL_TYPES: &str = "alertlist annolist barchart bargauge candlestick canvas dashlist \
-    datagrid flamegraph gauge geomap gettingstarted graph heatmap histogram logs news nodeGraph \
-    piechart row singlestat stat state-timeline status-history table table-old text timeseries \
-    traces trend welcome xychart";
+/// The panel types that can show a time series, including the old ones that Grafana converts.
+const METRIC_PANELS: &str = "barchart bargauge candlestick datagrid gauge graph heatmap histogram \
+    piechart singlestat stat state-timeline status-history table table-old timeseries trend xychart";
+
+/// The other types that Grafana includes. They run no query, or need another kind of data.
+const OTHER_PANELS: &str = "alertlist annolist canvas dashlist flamegraph geomap gettingstarted \
+    logs news nodeGraph row text traces welcome";
 
 /// Returns a dashboard's panels, including those in collapsed rows.
 pub fn panels(dashboard: &Value) -> Vec<&Value> {
@@ -31,10 +33,26 @@ pub fn panels(dashboard: &Value) -> Vec<&Value> {
 pub fn check_panel_type(name: &str) -> Result<()> {
     if name.ends_with("-panel") {
         note::ignored(format!("whether the plugin `{name}` is installed"));
-    } else if !among(name, PANEL_TYPES) {
+    } else if !among(name, METRIC_PANELS) && !among(name, OTHER_PANELS) {
         return invalid(format!(
             "Grafana has no panel type {name:?}; the usual one for a graph is timeseries"
         ));
+    }
+    Ok(())
+}
+
+/// Checks that a panel of this type displays the result of a PromQL query.
+pub fn check_shows_metrics(name: &str) -> Result<()> {
+    if name.ends_with("-panel") {
+        return unsupported(
+            format!("finding out what the plugin `{name}` shows"),
+            "Use a built-in type, such as timeseries.",
+        );
+    }
+    if among(name, OTHER_PANELS) {
+        return invalid(
+            "the panel's type doesn't show a metric; use one such as timeseries or stat",
+        );
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 use serde_json::{Value, json};
 use simkit::limitation::pending;
 
-use super::{Variables, check_panel_type, panels, visible_queries};
+use super::{Variables, check_panel_type, check_shows_metrics, panels, visible_queries};
 use crate::Error;
 
 fn with_job(mut definition: Value) -> Variables {
@@ -59,6 +59,17 @@ fn a_panel_needs_a_known_type() {
     assert_eq!(check_panel_type("timeseries"), Ok(()));
     assert_eq!(check_panel_type("grafana-clock-panel"), Ok(()));
     assert!(check_panel_type("time-series").is_err());
+}
+
+#[test]
+fn only_some_panel_types_show_a_metric() {
+    for name in ["timeseries", "stat", "gauge", "table"] {
+        assert_eq!(check_shows_metrics(name), Ok(()));
+    }
+    for name in ["text", "news", "logs", "grafana-clock-panel"] {
+        assert_eq!(check_panel_type(name), Ok(()));
+        assert!(check_shows_metrics(name).is_err(), "{name}");
+    }
 }
 
 #[test]
