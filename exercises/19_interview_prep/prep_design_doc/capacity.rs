@@ -68,7 +68,7 @@ impl Cluster {
         reads * (1.0 - self.hit)
     }
 
-    /// Returns how much a cache must hold to reach its hit ratio.
+    /// Returns how much a cache must hold to reach its hit ratio, if there is that much data.
     pub fn working_set_gb(&self, gb_read_per_day: f64) -> f64 {
         gb_read_per_day * self.hit / 4.0
     }

@@ -142,7 +142,8 @@ fn the_data_fits() {
         demand.stored
     );
     for (name, part) in parts {
-        let needed = part.cluster.working_set_gb(demand.read_daily * part.reads);
+        let working_set = part.cluster.working_set_gb(demand.read_daily * part.reads);
+        let needed = working_set.min(demand.stored);
         assert!(
             at_most(needed, part.cluster.gb()),
             "part.{name}: expected room for {needed:.1} GB, got {}",

@@ -9,6 +9,7 @@ use crate::route::{Access, Hop};
 use crate::sheet::{Section, Sheet};
 use crate::spelling::did_you_mean;
 use crate::units::at_most;
+use crate::working_set::WorkingSets;
 use crate::workload::Workload;
 
 /// How far an estimate may be from the exact value, as a fraction of it.
@@ -186,6 +187,7 @@ impl Workload {
         demands: &mut [Demand],
         report: &mut Report,
     ) {
+        let mut working_sets = WorkingSets::default();
         for flow in &self.flows {
             let name = &flow.name;
             let line = sheet.line(Section::Flows, name);
@@ -201,6 +203,7 @@ impl Workload {
 
             let hops = sheet.route(self, flow, path);
             add_load(sheet, path, &hops, demands);
+            working_sets.add(sheet, flow, &hops);
             demands[path[0]].is_required = true;
             for hop in hops.iter().filter(|hop| hop.access != Access::SideEffect) {
                 demands[hop.at].is_required = true;
@@ -215,6 +218,7 @@ impl Workload {
                 report.add(Category::Path, line, format!("`{name}` {error}."));
             }
         }
+        working_sets.apply(self, demands);
     }
 
     /// Adds the load of the paths that the problem doesn't ask for to `demands`, and checks them.

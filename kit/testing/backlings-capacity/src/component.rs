@@ -9,7 +9,7 @@ const MAX_COUNT: u32 = 1_000_000;
 pub(crate) const MAX_HIT: f64 = 0.95;
 /// The share of its request rate that a machine may use at peak.
 const MAX_UTILIZATION: f64 = 0.7;
-/// The time that a write takes to reach another region and to be acknowledged.
+/// The round trip to another region.
 pub(crate) const CROSS_REGION_MS: f64 = 70.0;
 /// The probability that a machine is down.
 const DOWNTIME: f64 = 0.001;
@@ -100,6 +100,11 @@ impl Kind {
     /// Whether a provider runs it, so that it is always up and uses none of the learner's machines.
     pub(crate) fn is_managed(self) -> bool {
         matches!(self, Self::Cdn | Self::Blob)
+    }
+
+    /// Whether it calls the components that follow it on a path, rather than only responding.
+    pub(crate) fn sends_requests(self) -> bool {
+        matches!(self, Self::Balancer | Self::Service)
     }
 
     /// Whether a request's key decides its shard. A queue can be partitioned by sender instead.
@@ -278,7 +283,7 @@ impl Component {
         self.kind.limits().gb * self.shards
     }
 
-    /// Returns how much a cache must hold to reach its hit ratio.
+    /// Returns how much a cache must hold to reach its hit ratio, if there is that much data.
     pub(crate) fn working_set_gb(&self, gb_read_per_day: f64) -> f64 {
         gb_read_per_day * self.hit / 4.0
     }

@@ -49,6 +49,7 @@ mod targets;
 #[cfg(test)]
 mod tests;
 mod units;
+mod working_set;
 mod workload;
 
 pub use check::Scope;

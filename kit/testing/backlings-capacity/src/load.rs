@@ -2,7 +2,7 @@
 
 use crate::component::{Component, Kind, MAX_HIT};
 use crate::report::{Category, Overload, Report};
-use crate::route::{Access, Hop};
+use crate::route::Hop;
 use crate::units::{at_most, count, exact, size};
 
 /// What the flows demand of one component. The rates are per second.
@@ -37,9 +37,6 @@ impl Demand {
         } else {
             self.reads += on_all_shards;
             self.hot_reads += on_one_shard;
-        }
-        if hop.access == Access::ReadThrough {
-            self.gb += component.working_set_gb(traffic.gb_per_day);
         }
     }
 

@@ -26,6 +26,8 @@ pub(crate) struct Hop {
     pub(crate) traffic: Traffic,
     /// Whether the flow's sender waits for this hop. Nobody waits for what comes after a queue.
     pub(crate) is_awaited: bool,
+    /// Whether it is about the flow's own data, rather than that of a second lookup.
+    pub(crate) is_for_own_data: bool,
 }
 
 /// What a request asks of a component.
@@ -188,6 +190,7 @@ impl Sheet {
                 access,
                 traffic,
                 is_awaited: position <= queue,
+                is_for_own_data: true,
             });
             traffic.hot = traffic.hot.min(self.components[*at].max_writes_per_key());
         }
@@ -232,6 +235,7 @@ impl Sheet {
                 },
                 traffic,
                 is_awaited: true,
+                is_for_own_data: own_lookup.contains(&position),
             });
 
             traffic = traffic.misses(component.kind, component.hit);

@@ -22,7 +22,7 @@ impl Workload {
             };
 
             let hops = sheet.route(self, flow, path);
-            check_latency(sheet, flow, &hops, report);
+            check_latency(sheet, flow, &sheet.components[path[0]], &hops, report);
             self.check_delay(sheet, flow, &hops, demands, report);
 
             let awaited = hops.iter().filter(|hop| hop.is_awaited).map(|hop| hop.at);
@@ -109,7 +109,8 @@ impl Workload {
     }
 }
 
-fn check_latency(sheet: &Sheet, flow: &Flow, hops: &[Hop], report: &mut Report) {
+fn check_latency(sheet: &Sheet, flow: &Flow, first: &Component, hops: &[Hop], report: &mut Report) {
+    let mut caller = Some(first).filter(|it| it.kind.sends_requests());
     let mut p99 = 0.0;
     let mut terms = Vec::new();
     for hop in hops.iter().filter(|hop| hop.is_awaited) {
@@ -117,6 +118,21 @@ fn check_latency(sheet: &Sheet, flow: &Flow, hops: &[Hop], report: &mut Report) 
         let latency = component.kind.limits().p99_ms;
         p99 += latency;
         terms.push(format!("{latency} in `{}`", component.name));
+
+        // Components share their regions as far as possible, so only a smaller number leaves a gap.
+        if let Some(caller) = caller
+            && component.regions < caller.regions
+            && !component.kind.is_managed()
+        {
+            p99 += CROSS_REGION_MS;
+            terms.push(format!(
+                "{CROSS_REGION_MS} to reach it from a region that has `{}` but no `{}`",
+                caller.name, component.name
+            ));
+        }
+        if component.kind.sends_requests() {
+            caller = Some(component);
+        }
 
         if hop.access.is_write() && component.batch_ms > 0.0 {
             p99 += component.batch_ms;

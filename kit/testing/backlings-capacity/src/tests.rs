@@ -586,6 +586,43 @@ fn a_design_survives_a_region_with_spare_capacity_and_a_quorum() {
 }
 
 #[test]
+fn a_region_without_the_data_pays_the_round_trip_to_it() {
+    let report = check_regions(&[("replicas=18 regions=3", "replicas=18 regions=18")]);
+    assert_finds(
+        &report,
+        "`load` has a p99 of 101 ms (1 in `lb` + 20 in `api` + 10 in `db` + 70 to reach it from a \
+         region that has `api` but no `db`)",
+    );
+
+    let report = check_regions(&[("replicas=2 regions=2", "replicas=4 regions=4")]);
+    assert_finds(&report, "a region that has `lb` but no `api`");
+
+    // The service calls the queue, so it doesn't matter that the database is in more regions.
+    let five = ("replicas=3 regions=3 acks=2", "replicas=5 regions=5 acks=2");
+    assert_passes(&check_regions(&[five]), "five regions");
+}
+
+#[test]
+fn a_working_set_is_never_larger_than_the_data() {
+    // Each flow reads 864 GB per day, so the rule of thumb alone would ask for 173 GB twice.
+    let mut workload = notes();
+    workload.machines = 100;
+    workload.flows.push(Flow {
+        name: "preview".into(),
+        ..workload.flows[1].clone()
+    });
+    let sheet = GOOD.replace("shards=3", "shards=1").replace("=16", "=32");
+    let sheet = sheet.replace("shards=2", "shards=4") + "preview = lb -> api -> hot -> db";
+
+    workload.flows[0].stored = vec![60e6];
+    assert_passes(&workload.check(&sheet, Scope::Architecture), &sheet);
+
+    workload.flows[0].stored = vec![70e6];
+    let report = workload.check(&sheet, Scope::Architecture);
+    assert_finds(&report, "`hot` must hold 70 GB");
+}
+
+#[test]
 fn no_number_of_replicas_or_acks_makes_two_regions_enough() {
     for replicas in 2..=12 {
         for acks in 1..=replicas {

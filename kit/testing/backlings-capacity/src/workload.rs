@@ -13,7 +13,8 @@ const COMPONENT_HELP: &str = "\
 # - Stay within 70% of each request rate.
 # - Machines = shards * replicas, each 99.9% available. A cdn or blob uses none.
 # - Replicas share a shard's reads, but each one applies all of its writes.
-# - A cache with `hit` (up to 95%) must hold hit / 4 of the bytes read in a day.
+# - A cache with `hit` (up to 95%) must hold hit / 4 of the bytes read in a day,
+#   or all of the data if that is less.
 # - A cdn with `hit` (up to 95%) can have a second cdn behind it.
 ";
 
