@@ -91,6 +91,7 @@ __all__ = [
     "Rejected",
     "TestCase",
     "TopLevel",
+    "TopLevelDesign",
     "TreeNode",
     "Valid",
     "any_order",
@@ -177,6 +178,8 @@ class _RemoveOutput(ast.NodeTransformer):
 
 
 class _Answer:
+    has_prelude = True  # Whether the stub has the line `from prelude import *`.
+
     def __init__(self, test_file: str, names: dict[str, Any] | None) -> None:
         directory, test_name = os.path.split(os.path.abspath(test_file))
         self.file = test_name.removeprefix("test_")
@@ -187,13 +190,14 @@ class _Answer:
 
     @cached_property
     def module(self) -> Any:
-        """The learner's module. It has the prelude's names even if it doesn't import them."""
+        """The learner's module. With `has_prelude`, it needn't import the prelude's names."""
         return self._load(with_output=True)
 
     def _load(self, with_output: bool) -> ModuleType:
         module = ModuleType(self.file.removesuffix(".py"))
         names = vars(module)
-        names.update({name: value for name, value in vars(prelude).items() if name[0] != "_"})
+        if self.has_prelude:
+            names.update({name: value for name, value in vars(prelude).items() if name[0] != "_"})
         names.update(self.names, __file__=self.path)
         sys.modules[module.__name__] = module
         with open(self.path, "rb") as file:
@@ -316,7 +320,9 @@ class Problem(_Answer):
 
 
 class TopLevel(Problem):
-    """Like `Problem`, but calls a function or class of the module itself."""
+    """Like `Problem`, but calls a function or class of an ordinary module, without the prelude."""
+
+    has_prelude = False
 
     def find(self, class_name: str, *methods: str) -> Any:
         module = self.module
@@ -378,6 +384,12 @@ class Design(_Answer):
             return scenario or f"{show_call(self.class_name, args)}, and {len(steps):,} calls"
 
         attempt(partial(timed, run, seconds, self.recursion_limit, show_input), describe)
+
+
+class TopLevelDesign(Design):
+    """Like `Design`, but for a class in an ordinary module, without the prelude."""
+
+    has_prelude = False
 
 
 def check_calls(

@@ -85,3 +85,21 @@ fn the_course_does_not_contain_the_path_of_this_checkout() {
     offenders.retain(|file| std::fs::read_to_string(root().join(file)).is_ok_and(contains_root));
     assert!(offenders.is_empty(), "{offenders:?}");
 }
+
+#[test]
+fn python_tests_provide_the_prelude_only_if_the_stub_imports_it() {
+    let files = course_files();
+    let mut checked = 0;
+    for path in files.iter().filter(|it| it.contains("/python/test_")) {
+        let read = |path: &str| std::fs::read_to_string(root().join(path)).unwrap();
+        let tests = read(path);
+        let stub = read(&path.replace("/test_", "/"));
+
+        let mut words = tests.split(|it: char| !it.is_alphanumeric());
+        let provides = words.any(|word| ["Problem", "Design"].contains(&word));
+        let imports = stub.contains("\nfrom prelude import *");
+        assert_eq!(provides, imports, "{path}");
+        checked += 1;
+    }
+    assert!(checked > 0);
+}

@@ -7,6 +7,8 @@ import sys
 import unittest
 from types import ModuleType
 
+STUB_IMPORTS_PRELUDE = False  # The judge sets this.
+
 
 class Main(unittest.TestCase):
     def test_main(self) -> None:
@@ -18,7 +20,7 @@ class Main(unittest.TestCase):
         script = sys.modules["__main__"] = ModuleType("__main__")
         script.__file__ = sys.argv[0] = path
         # As in the tests, the prelude's names work without an import.
-        if os.path.exists(os.path.join(directory, "prelude.py")):
+        if STUB_IMPORTS_PRELUDE:
             exec("from prelude import *", vars(script))
 
         try:

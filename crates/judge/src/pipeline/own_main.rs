@@ -128,7 +128,21 @@ impl Request<'_> {
     fn calling_test(&self) -> (&'static str, String) {
         match self.exercise.runner() {
             Runner::Rust => ("main", RUST_TEST.into()),
-            Runner::Python => ("main", PYTHON_TEST.into()),
+            Runner::Python => {
+                let stub = self
+                    .course
+                    .original_files(self.exercise)
+                    .unwrap_or_default();
+                let mut texts = stub.iter().map(File::text);
+                if texts.any(|text| text.contains("\nfrom prelude import *")) {
+                    (
+                        "main",
+                        PYTHON_TEST.replace("PRELUDE = False", "PRELUDE = True"),
+                    )
+                } else {
+                    ("main", PYTHON_TEST.into())
+                }
+            }
             Runner::Go => {
                 let files = self.sources.files.iter();
                 let package = files

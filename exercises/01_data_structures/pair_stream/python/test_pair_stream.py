@@ -1,7 +1,16 @@
 import tracemalloc
 from collections import defaultdict
 
-from practice import CONSTANT_PER_CALL, Design, OverBudget, TestCase, TopLevel, Valid, cases, grows
+from practice import (
+    CONSTANT_PER_CALL,
+    OverBudget,
+    TestCase,
+    TopLevel,
+    TopLevelDesign,
+    Valid,
+    cases,
+    grows,
+)
 
 NONE = Valid("None", lambda actual: actual is None)
 
@@ -84,7 +93,7 @@ def push_equal_amounts(stream_class, target, count):
     return [stream.push(target - 70) for _ in range(count)]
 
 
-design = Design(__file__, "PairStream", Model)
+design = TopLevelDesign(__file__, "PairStream", Model)
 
 
 def check(target, amounts, scenario=""):

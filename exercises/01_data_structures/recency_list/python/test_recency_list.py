@@ -3,7 +3,7 @@ from collections import OrderedDict, deque
 from functools import partial
 from itertools import islice
 
-from practice import CONSTANT_PER_CALL, Design, Rejected, TestCase, cases, grows
+from practice import CONSTANT_PER_CALL, Rejected, TestCase, TopLevelDesign, cases, grows
 
 VALUES, POP = ("values",), ("pop_oldest",)
 
@@ -129,7 +129,7 @@ class Driver:
                 raise Rejected(f"found the nodes or values in a built-in {type(item).__name__}")
 
 
-class DrivenDesign(Design):
+class DrivenDesign(TopLevelDesign):
     def find(self, class_name, *steps):
         return partial(Driver, super().find(class_name))
 

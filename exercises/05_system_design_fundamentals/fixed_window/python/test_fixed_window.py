@@ -1,4 +1,4 @@
-from practice import Design, TestCase, cases
+from practice import TestCase, TopLevelDesign, cases
 
 
 class Model:
@@ -10,7 +10,7 @@ class Model:
         return sum(at >= now - now % self.length for at in self.times) <= self.limit
 
 
-design = Design(__file__, "FixedWindow", Model)
+design = TopLevelDesign(__file__, "FixedWindow", Model)
 
 
 def check(limit, length, times):

@@ -1,4 +1,4 @@
-from practice import Design, TestCase, Valid, cases
+from practice import TestCase, TopLevelDesign, Valid, cases
 
 MISS = Valid("None", lambda actual: actual is None)
 
@@ -15,7 +15,7 @@ class Model:
         return live[-1] if live else MISS
 
 
-check = Design(__file__, "TtlCache", Model).check
+check = TopLevelDesign(__file__, "TtlCache", Model).check
 PUT = ("put", "eur", "1.08", 100)
 
 

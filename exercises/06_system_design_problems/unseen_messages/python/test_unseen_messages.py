@@ -1,4 +1,4 @@
-from practice import Design, TestCase, cases
+from practice import TestCase, TopLevelDesign, cases
 
 
 class Model:
@@ -16,7 +16,7 @@ class Model:
         self.acked = max(self.acked, min(seen, len(self.log)))
 
 
-check = Design(__file__, "Outbox", Model).check
+check = TopLevelDesign(__file__, "Outbox", Model).check
 A, B, C = (("push", text) for text in "abc")
 
 

@@ -1,6 +1,6 @@
 from collections import defaultdict
 
-from practice import Design, TestCase, Valid, cases
+from practice import TestCase, TopLevelDesign, Valid, cases
 
 NOTHING = Valid("None", lambda actual: actual is None)
 
@@ -19,7 +19,7 @@ class Model:
         return earlier[0] if earlier and "canceled" not in earlier else NOTHING
 
 
-check = Design(__file__, "Payments", Model).check
+check = TopLevelDesign(__file__, "Payments", Model).check
 PLACED, CANCELED = ("on_placed", 7, 30), ("on_canceled", 7)
 
 

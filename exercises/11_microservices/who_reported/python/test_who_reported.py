@@ -1,4 +1,4 @@
-from practice import Design, TestCase, cases
+from practice import TestCase, TopLevelDesign, cases
 
 
 class Model:
@@ -12,7 +12,7 @@ class Model:
         return sorted({name for name, at in self.log if now < at + 10})
 
 
-check = Design(__file__, "Instances", Model).check
+check = TopLevelDesign(__file__, "Instances", Model).check
 
 
 class Tests(TestCase):

@@ -1,6 +1,6 @@
 from itertools import product
 
-from practice import Design, TestCase
+from practice import TestCase, TopLevelDesign
 
 
 class Model:
@@ -12,7 +12,7 @@ class Model:
         return self.history.rfind("+" * self.threshold) > self.history.rfind("-" * self.threshold)
 
 
-health = Design(__file__, "Health", Model)
+health = TopLevelDesign(__file__, "Health", Model)
 
 
 def check(threshold, results):

@@ -370,7 +370,8 @@ fn slow_python_watch_mode_runs_a_main_block_once_it_differs_from_the_stubs() {
     let project = workspace();
     let block = "if __name__ == '__main__':\n    print('mine is', Solution().double(gcd(4, 6)))\n";
     let stub = project.course_dir().join(DIR).join("double.py");
-    write(&stub, &(fs::read_to_string(&stub).unwrap() + block));
+    let code = fs::read_to_string(&stub).unwrap();
+    write(&stub, &format!("{code}from prelude import *\n{block}"));
 
     let source = answer("return 7") + block;
     write(&own_file(&project), &source);
