@@ -619,7 +619,7 @@ fn a_working_set_is_never_larger_than_the_data() {
 
     workload.flows[0].stored = vec![70e6];
     let report = workload.check(&sheet, Scope::Architecture);
-    assert_finds(&report, "`hot` must hold 70 GB");
+    assert_finds(&report, "`hot` can't hold its data");
 }
 
 #[test]
