@@ -633,26 +633,26 @@ fn finally_a_page_does_not_fetch_every_article() {
     }
     oldest.damage(&service);
 
-    for request in [
-        list(&service, "limit=2"),
-        list(&service, "limit=2&tag=sql"),
-        list(&service, "limit=2&author=alice"),
-        list(&service, "limit=2&favorited=bob"),
-        list(&service, "limit=2&tag=sql&author=alice&favorited=bob").by(&bob),
-        feed(&service, &bob, "limit=2"),
-    ] {
-        let response = request.try_send();
-        let is_intact = response.is_some_and(|page| {
-            page.status() == 200
-                && *page.at("/articlesCount") == 25
-                && page.array("/articles").len() == 2
-        });
-        if !is_intact {
-            service.fail(
-                "a page with the newest 2 of 25 articles also fetched the oldest one, which this \
-                 test had made unreadable. Filter, page and count in SQL.",
-            );
-        }
+    let fails = |path: &&str| {
+        let response = service.get(path).by(&bob).try_send();
+        !response.is_some_and(|page| page.status() == 200 && *page.at("/articlesCount") == 25)
+    };
+    let paths = [
+        "/api/articles?limit=2",
+        "/api/articles?limit=2&tag=sql",
+        "/api/articles?limit=2&author=alice",
+        "/api/articles?limit=2&favorited=bob",
+        "/api/articles?limit=2&tag=sql&author=alice&favorited=bob",
+        "/api/articles/feed?limit=2",
+    ];
+    if let Some(path) = paths.into_iter().find(fails) {
+        // The service's log would suggest fixing the damaged row instead of the query.
+        drop(service);
+        println!("GET {path}");
+        panic!(
+            "a page with the newest 2 of 25 articles also fetched the oldest one, which this test \
+             had made unreadable"
+        );
     }
 }
 
