@@ -144,7 +144,7 @@ impl<'a> Scheduler<'a> {
         let part_of = |test: &String| exercise.parts.of_test(&short_name(test, exercise));
         let mut left_out = expected.iter().filter(|test| !selected.contains(test));
         let reported = Reported {
-            has_open_part_ended: left_out.any(|test| part_of(test) <= runner.plan.open_part),
+            has_open_part_ended: left_out.any(|test| part_of(test) == runner.plan.open_part),
             ..Reported::default()
         };
 

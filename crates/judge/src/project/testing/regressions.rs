@@ -8,6 +8,7 @@ use std::time::Instant;
 use backlings_base::supervise::{Cancel, Cancelled, cores, run_parallel};
 use backlings_course::Exercise;
 
+use super::final_tests::is_final;
 use super::last_failures::LastFailures;
 use super::stage_tests::{prefix, qualify, test_stage};
 use crate::context::plan::COMPLETE;
@@ -98,6 +99,7 @@ fn batches(
     // An edit is most likely to break the latest stages.
     for (index, stage) in stages.iter().enumerate().rev() {
         let tests = request.course.apparent_tests(stage).unwrap_or_default();
+        let (final_tests, tests): (Vec<_>, Vec<_>) = tests.into_iter().partition(|it| is_final(it));
         let mut add = |round, filter, size| {
             batches.push(Batch {
                 round,
@@ -128,6 +130,7 @@ fn batches(
         }
 
         let size = tests.len() - covered.len();
+        covered.extend(final_tests);
         let filter = (!covered.is_empty()).then_some(TestFilter::Except(covered));
         add(Round::Rest, filter, size);
     }
