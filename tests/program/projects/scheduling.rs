@@ -7,7 +7,7 @@ use crate::support::pty::{Terminal, eventually};
 use crate::support::{TestProject, assert_has, write};
 
 /// Each test looks for its name in the learner's script. It first waits for the lock if the script says
-/// "hold NAME", and reports that wait if it says "report NAME".
+/// "hold NAME", reports that wait if it says "report NAME", and adds a note if it says "note NAME".
 const CHECK: &str = r##"
 fn check(name: &str) {
     use std::io::Write;
@@ -20,6 +20,9 @@ fn check(name: &str) {
         let wait = r#""expected":"a greeting","received":"hel","remaining_ms":600000"#;
         let event = format!("{{\"event\":\"waiting\",\"id\":1,\"test\":\"tests::{name}\",{wait}}}\n");
         events.write_all(event.as_bytes()).unwrap();
+    }
+    if code.contains(&format!("note {name}")) {
+        writeln!(std::io::stderr(), "simulator note: {name} is unchecked").unwrap();
     }
     if code.contains(&format!("hold {name}")) {
         std::fs::File::open(LOCK).unwrap().lock_shared().unwrap();
@@ -109,6 +112,14 @@ fn a_failing_part_does_not_wait_for_the_earlier_ones_and_keeps_their_pass() {
     assert_has(&output, "Part 2 of 3: Letters");
     assert_has(&output, "1 of 2 tests failed");
     assert_has(&output, "Part 1 passed");
+}
+
+#[test]
+fn a_save_that_passes_several_parts_keeps_the_notes_of_each() {
+    let (project, _lock) = at_second_part();
+    save(&project, "has basic has zulu note zulu has alpha has last");
+
+    assert_has(&project.succeed(&["run", "one"]), "zulu is unchecked");
 }
 
 #[test]

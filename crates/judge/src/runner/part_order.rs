@@ -75,6 +75,8 @@ fn with_earlier_results(mut result: Verdict, mut earlier: Verdict) -> Verdict {
         result.run += earlier.run;
         result.cpu += earlier.cpu;
         result.printed.splice(..0, earlier.printed);
+        earlier.notes.retain(|note| !result.notes.contains(note));
+        result.notes.append(&mut earlier.notes);
     }
     result
 }
