@@ -54,8 +54,8 @@ impl KitEvents {
         })
     }
 
-    /// Reads the events that have arrived. `test_name` turns libtest's name into the one in a verdict.
-    pub(super) fn update(&mut self, test_name: &dyn Fn(&str) -> String) {
+    /// Reads the events that have arrived. `test_name` returns the test that a thread runs, if any.
+    pub(super) fn update(&mut self, test_name: &dyn Fn(&str) -> Option<String>) {
         let mut bytes = Vec::new();
         self.file
             .read_to_end(&mut bytes)
@@ -74,7 +74,7 @@ impl KitEvents {
                     stacks,
                 }) => {
                     let wait = Wait {
-                        test: test.as_deref().map(test_name),
+                        test: test.as_deref().and_then(test_name),
                         expected,
                         received,
                         remaining: Duration::from_millis(remaining_ms.into()),
@@ -121,7 +121,7 @@ mod tests {
         }
 
         std::fs::write(&path, examples).unwrap();
-        events.update(&str::to_string);
+        events.update(&|name| Some(name.into()));
 
         let waits = Vec::from_iter(events.waits().map(|(_, wait)| wait));
         assert_eq!(waits.len(), 2);
@@ -138,7 +138,7 @@ mod tests {
         let mut file = File::options().append(true).open(&path).unwrap();
         let mut append = |text: &str| {
             file.write_all(text.as_bytes()).unwrap();
-            events.update(&str::to_uppercase);
+            events.update(&|name| Some(name.to_uppercase()));
             Vec::from_iter(events.waits().map(|(_, wait)| wait.clone()))
         };
 

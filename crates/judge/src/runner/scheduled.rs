@@ -165,8 +165,8 @@ impl<'a> Scheduler<'a> {
     }
 
     fn advance(&mut self, report: &Report, on: &mut dyn FnMut(JudgeStep)) {
-        let exercise = self.runner.exercise;
-        self.events.update(&|name| short_name(name, exercise));
+        self.events
+            .update(&|name| self.schedule.test_of_thread(name));
         self.take_results(report);
         self.start_test(report);
 
