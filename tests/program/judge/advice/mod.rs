@@ -42,6 +42,12 @@ impl Template {
             &format!("{before}{example}{after}"),
         );
 
+        // Another example's failure would otherwise be shown first.
+        let caches = project.workspace().join(".backlings/cache/projects");
+        for cache in fs::read_dir(caches).into_iter().flatten() {
+            let _ = fs::remove_file(cache.unwrap().path().join("last-failures.json"));
+        }
+
         let mut args = vec!["run"];
         args.extend(self.run.split(' '));
         let mut command = if self.workspace == Workspace::FastApi {
