@@ -19,6 +19,7 @@ mod practical;
 #[cfg(unix)]
 mod prebuilt;
 mod required_tests;
+mod reuse;
 #[cfg(unix)]
 mod toolchain_probe;
 mod typed_files;

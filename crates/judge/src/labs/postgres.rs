@@ -72,7 +72,8 @@ log_destination = 'stderr'
 const LINUX_SETTINGS: &str = "client_connection_check_interval = 1s";
 
 /// Undoes whatever the tests left behind. The learner's own psql sessions stay open, and anything
-/// that they are using is kept.
+/// that they are using is kept. So is a database with the comment `reusable`, which the tests empty
+/// themselves, because dropping it and creating it again can take a second.
 const RESET: &str = r"
 SELECT pg_terminate_backend(pid) FROM pg_stat_activity
 WHERE backend_type = 'client backend' AND application_name <> 'psql';
@@ -88,7 +89,8 @@ SELECT pg_is_in_recovery() AS is_replica \gset
     SELECT format('DROP SCHEMA %I CASCADE', nspname) FROM pg_namespace
     WHERE nspname !~ '^pg_' AND nspname NOT IN ('public', 'information_schema') \gexec
     SELECT format('DROP DATABASE %I WITH (FORCE)', datname) FROM pg_database d
-    WHERE NOT datistemplate AND NOT EXISTS (
+    WHERE NOT datistemplate AND shobj_description(oid, 'pg_database') IS DISTINCT FROM 'reusable'
+    AND NOT EXISTS (
         SELECT FROM pg_stat_activity WHERE datid = d.oid AND application_name = 'psql'
     ) \gexec
 \endif

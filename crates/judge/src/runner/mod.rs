@@ -29,9 +29,9 @@ use crate::context::gates::Scheduling;
 use crate::context::plan::{self, TestPlan};
 use crate::labs::{self, LabVariable};
 use crate::toolchains::rust::clean_env;
-use crate::toolchains::rust::libtest::report::TestResult;
+use crate::toolchains::rust::libtest::report::{TestResult, TestRun};
 use crate::toolchains::rust::libtest::{self, Format, Reader};
-use crate::{EnvironmentError, JudgeError, JudgeStep, prebuilt, set_env};
+use crate::{EnvironmentError, Failure, JudgeError, JudgeStep, prebuilt, set_env};
 use failure::AbnormalExit;
 use output::Output;
 pub(crate) use results::Results;
@@ -463,8 +463,7 @@ impl<'a> TestRunner<'a> {
         })
     }
 
-    /// Reports the failures that aren't in `reported` yet, and stops the run if a test exceeded its
-    /// own deadline.
+    /// Reports the failures that aren't in `reported` yet.
     fn report_failures(
         &self,
         reader: &Reader,
@@ -472,17 +471,31 @@ impl<'a> TestRunner<'a> {
         on: &mut dyn FnMut(JudgeStep),
     ) {
         for test in &reader.report.tests {
-            if let Some(TestResult::Failed { output, message }) = &test.end
-                && !output.is_empty()
-                && reported.insert(test.name.clone())
+            if !reported.contains(&test.name)
+                && let Some(failure) = self.take_failure(test)
             {
-                let failure = evaluate::failure(&test.name, output, message.clone(), self.exercise);
-                if failure::is_deadline(&failure.message) {
-                    self.stop.cancel();
-                }
+                reported.insert(test.name.clone());
                 on(JudgeStep::Failed(failure));
             }
         }
+    }
+
+    /// Describes a test's failure while the run goes on. If the test exceeded its own deadline, this stops
+    /// the run.
+    fn take_failure(&self, test: &TestRun) -> Option<Failure> {
+        let Some(TestResult::Failed { output, message }) = &test.end else {
+            return None;
+        };
+        // The text format only has the output at the end of the run.
+        if output.is_empty() && self.format == Format::Plain {
+            return None;
+        }
+
+        let failure = evaluate::failure(&test.name, output, message.clone(), self.exercise);
+        if failure::is_deadline(&failure.message) {
+            self.stop.cancel();
+        }
+        Some(failure)
     }
 
     fn job(&self, args: &[&str], budget: &Budget) -> Job {

@@ -96,6 +96,10 @@ impl Schedule {
         running.map(|test| test.name.as_str())
     }
 
+    pub(super) fn is_running(&self, name: &str) -> bool {
+        self.running().any(|test| test == name)
+    }
+
     /// Marks the next test as running, and returns its name.
     pub(super) fn start_next(&mut self) -> Option<&str> {
         let is_next = |test: &Test| test.state == State::Pending && self.is_needed(test);

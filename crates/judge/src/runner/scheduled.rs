@@ -9,12 +9,12 @@ use backlings_base::fs_util::create_dir_all;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, Job, Outcome};
 
-use super::evaluate::{self, short_name};
+use super::evaluate::short_name;
 use super::kit_events::{self, KitEvents};
 use super::overlap::{MAX_OVERLAP, Overlap};
 use super::results::Run;
 use super::schedule::Schedule;
-use super::{Budget, Output, TestRunner, failure};
+use super::{Budget, Output, TestRunner};
 use crate::context::gates::{self, Gates, Scheduling};
 use crate::toolchains::rust::libtest::Format;
 use crate::toolchains::rust::libtest::report::{Report, TestResult};
@@ -178,19 +178,13 @@ impl<'a> Scheduler<'a> {
         let exercise = self.runner.exercise;
         for test in &report.tests {
             let name = short_name(&test.name, exercise);
-            let Some(result) = &test.end else {
-                continue;
-            };
-            self.schedule.finish(&name, *result == TestResult::Ok);
-
-            if let TestResult::Failed { output, message } = result
-                && !self.failures.contains_key(&name)
+            if let Some(result) = &test.end
+                && self.schedule.is_running(&name)
             {
-                let failure = evaluate::failure(&test.name, output, message.clone(), exercise);
-                if failure::is_deadline(&failure.message) {
-                    self.runner.stop.cancel();
-                }
-                self.failures.insert(name, failure);
+                log::debug!("test {name} has ended");
+                self.schedule.finish(&name, *result == TestResult::Ok);
+                let failure = self.runner.take_failure(test);
+                self.failures.extend(failure.map(|it| (name, it)));
             }
         }
     }

@@ -39,7 +39,7 @@ pub fn wait(
     } else if let Some(cpu_use) = wait.cpu_use {
         rows.extend(row(Tier::Lead, activity(cpu_use)));
     }
-    rows.extend(row(Tier::Cause, &deadline(remaining)));
+    rows.extend(row(Tier::Cause, &deadline(remaining, wait.cpu_use)));
 
     let rows = Ranking::new(rows);
     let wanted = rows.wanted_height();
@@ -53,9 +53,14 @@ fn activity(cpu_use: CpuUse) -> &'static str {
     }
 }
 
-fn deadline(remaining: Duration) -> String {
+fn deadline(remaining: Duration, cpu_use: Option<CpuUse>) -> String {
+    // A service that is computing gets more time if it has to share the CPU.
+    let condition = match cpu_use {
+        Some(CpuUse::Busy) => ", unless your machine is busy",
+        _ => "",
+    };
     match remaining.as_millis().div_ceil(1000) {
-        0 => "The test is about to give up.".into(),
-        seconds => format!("The test gives up in {seconds} s."),
+        0 => format!("The test is about to give up{condition}."),
+        seconds => format!("The test gives up in {seconds} s{condition}."),
     }
 }

@@ -209,8 +209,14 @@ pub fn hint_advice(
         return Ok(HintAdvice::default());
     }
 
+    // A project's later parts may take long to fail.
+    let open_part = if exercise.edits_project() {
+        current_part
+    } else {
+        None
+    };
     let judge = context.judge()?.with_plan(TestPlan {
-        open_part: current_part.filter(|_| exercise.edits_project()),
+        open_part,
         parts_passed_before: passed_parts(&context.store, exercise),
         is_scheduled: true,
         ..TestPlan::interactive(None, false)

@@ -134,8 +134,10 @@ impl Database {
         if slot::administer(&format!("SELECT FROM pg_database WHERE datname = '{name}'")).is_empty()
         {
             // This is slow, so it gets its own session. Nobody can be connected to `template0`.
-            let create = format!("CREATE DATABASE {name} TEMPLATE template0");
-            Session::open(&self.0.postgres, "postgres").query(&create);
+            let mut session = Session::open(&self.0.postgres, "postgres");
+            session.query(&format!("CREATE DATABASE {name} TEMPLATE template0"));
+            // backlings then keeps the database for the next run.
+            session.query(&format!("COMMENT ON DATABASE {name} IS 'reusable'"));
             return;
         }
         // The last statement of a killed service may still be running.

@@ -9,8 +9,9 @@ use std::path::PathBuf;
 use backlings_base::supervise::Cancelled;
 
 use super::compile::{self, Built};
+use super::reuse;
 use crate::runner::TestRunner;
-use crate::toolchains::rust::rustc::{self, Compiled, Output};
+use crate::toolchains::rust::rustc::{Compiled, Output};
 use crate::{Failure, JudgeError, Request, Verdict, cleanup};
 
 /// The maximum number of failures to trace, because each one keeps the learner waiting.
@@ -51,7 +52,7 @@ pub(crate) fn trace(
         }
     }
 
-    if path != built.binary.path {
+    if path != built.binary.path && !reuse::is_kept(&path) {
         cleanup::remove_file(&path);
     }
     Ok(())
@@ -71,7 +72,7 @@ fn with_line_tables(request: &Request<'_>, built: &Built) -> Result<Option<PathB
     let output = Output::Traced { path: path.clone() };
     let compilation =
         compile::compilation(request, &toolchain.rustc, &built.stage, artifacts, output);
-    match rustc::compile(&request.judge.supervisor, &compilation, request.cancel) {
+    match reuse::compile(request, toolchain, &request.judge.supervisor, compilation) {
         Ok((Compiled::Done(_), _)) => Ok(Some(path)),
         Err(JudgeError::Cancelled) => Err(Cancelled),
         _ => Ok(None),

@@ -4,13 +4,14 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use super::reuse;
 use crate::cache::{BINARIES, INCREMENTAL};
 use crate::context::gates;
 use crate::context::staging::Stage;
 use crate::context::untrusted::{self, Trust};
 use crate::prebuilt::{self, Executable};
 use crate::toolchains::rust::artifacts::Artifacts;
-use crate::toolchains::rust::rustc::{self, Compilation, Compiled, Output};
+use crate::toolchains::rust::rustc::{Compilation, Compiled, Output};
 use crate::verdict::environment_error::shown_cache;
 use crate::{EnvironmentError, JudgeError, JudgeStep, Request, Toolchain, Verdict, cleanup};
 
@@ -113,7 +114,7 @@ fn try_build(request: &Request<'_>, toolchain: &Toolchain) -> Result<Attempt, Ju
 
     let compilation = compilation(request, &toolchain.rustc, &stage, &artifacts, output);
     let supervisor = untrusted::supervisor_for(judge, binary.parent());
-    let result = rustc::compile(&supervisor, &compilation, request.cancel);
+    let result = reuse::compile(request, toolchain, &supervisor, compilation);
     // The secrets must be removed even if the compiler couldn't run.
     judge.trust.remove_secrets(&stage, exercise)?;
     let (compiled, time) = result?;
@@ -162,5 +163,6 @@ pub(crate) fn compilation<'a>(
         artifacts,
         linker: request.judge.linker(),
         output,
+        input_list: None,
     }
 }

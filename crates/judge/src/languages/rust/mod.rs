@@ -3,6 +3,7 @@
 pub(crate) mod backtrace;
 pub(crate) mod binary;
 pub(crate) mod compile;
+mod reuse;
 
 use crate::labs::needs::unsupported;
 use crate::runner::part_order::test_in_order;

@@ -137,6 +137,7 @@ impl Canary {
         cancel: &Cancel,
     ) -> Result<Compiled, JudgeError> {
         let compilation = Compilation {
+            input_list: None,
             program: &self.toolchain.rustc,
             root: dir,
             source: "canary.rs".into(),

@@ -56,6 +56,8 @@ pub(crate) struct Compilation<'a> {
     /// The linker, if it is not rustc's default.
     pub(crate) linker: Option<String>,
     pub(crate) output: Output,
+    /// A file in `root` in which to list the files that the compiler reads.
+    pub(crate) input_list: Option<String>,
 }
 
 /// What a compilation produces.
@@ -209,6 +211,9 @@ fn arguments(compilation: &Compilation<'_>) -> io::Result<Vec<OsString>> {
     }
     for lint in compilation.allow {
         add(&["-A", lint]);
+    }
+    if let Some(file) = &compilation.input_list {
+        add(&[&format!("--emit=link,dep-info={file}")]);
     }
     if let Some(linker) = &compilation.linker {
         add(&["-C", &format!("linker={linker}")]);
