@@ -12,8 +12,8 @@ type Test<'t> = dyn Fn(&Request<'_>, &mut Verdict) -> Result<(), JudgeError> + '
 ///
 /// If the plan names a part, that one and the earlier ones are tested first, and then each later
 /// part by itself. The first part that fails provides the verdict. A puzzle's pass comes from one more run
-/// of all tests, so that it has the same limits as in any other command. A project's tests are too slow to
-/// run twice, and its limits are only a backstop.
+/// of all tests, so that it has the same limits as in any other command. The tests of a project or a lab
+/// are too slow to run twice, and their limits are only a backstop.
 pub(crate) fn test_in_order(
     request: &Request<'_>,
     verdict: &mut Verdict,
@@ -39,10 +39,10 @@ pub(crate) fn test_in_order(
         return test(request, verdict);
     }
 
-    let is_project = request.exercise.edits_project();
+    let runs_once = request.exercise.edits_project() || request.exercise.lab_server().is_some();
     let mut so_far = verdict.clone();
     for part in open_part..=last_part {
-        if part == last_part && !is_project {
+        if part == last_part && !runs_once {
             return test(request, verdict);
         }
 
@@ -52,7 +52,13 @@ pub(crate) fn test_in_order(
 
         let mut result = verdict.clone();
         test(&request.with_judge(&judge), &mut result)?;
-        so_far = with_earlier_results(result, so_far);
+        result.passed.append(&mut so_far.passed);
+        result.passed = in_test_order(&result.passed, &result.expected);
+        if runs_once {
+            add_earlier_run(&mut result, so_far);
+        }
+
+        so_far = result;
         if !so_far.passed() || part == last_part {
             break;
         }
@@ -66,19 +72,14 @@ pub(crate) fn test_in_order(
     Ok(())
 }
 
-/// Adds what the runs of the earlier parts have found to a later part's result.
-fn with_earlier_results(mut result: Verdict, mut earlier: Verdict) -> Verdict {
-    earlier.passed.append(&mut result.passed);
-    result.passed = in_test_order(&earlier.passed, &result.expected);
+/// Adds the times, the output and the notes of the earlier parts to a later part's result.
+fn add_earlier_run(result: &mut Verdict, mut earlier: Verdict) {
+    result.run += earlier.run;
+    result.cpu += earlier.cpu;
+    result.printed.splice(..0, earlier.printed);
 
-    if result.of_project {
-        result.run += earlier.run;
-        result.cpu += earlier.cpu;
-        result.printed.splice(..0, earlier.printed);
-        earlier.notes.retain(|note| !result.notes.contains(note));
-        result.notes.append(&mut earlier.notes);
-    }
-    result
+    earlier.notes.retain(|note| !result.notes.contains(note));
+    result.notes.append(&mut earlier.notes);
 }
 
 /// Leaves out the tests of the other parts. The learner's own tests have no part, so they still run.

@@ -25,6 +25,12 @@ pub(crate) fn trace(
     tests: &TestRunner<'_>,
     verdict: &mut Verdict,
 ) -> Result<(), Cancelled> {
+    // A lab's test takes seconds, which a line in the course's own code isn't worth.
+    let exercise = request.exercise;
+    if exercise.lab_server().is_some() && !exercise.needs().writes_rust() {
+        return Ok(());
+    }
+
     let exercise_dir = format!("{}/", request.exercise.dir());
     let is_outside = |failure: &Failure| match &failure.location {
         Some(location) => !location.path.starts_with(&exercise_dir),
