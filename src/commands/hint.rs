@@ -179,8 +179,12 @@ fn solution_offer(context: &Context, exercise: &Exercise) -> Vec<String> {
     let mut offer = format!(
         "If you are still stuck, run {advice}. Your progress will show that you used the solution."
     );
-    if let Some(command) = ProjectCode::of(context, exercise).smallest_take_command(progress) {
+    let project = ProjectCode::of(context, exercise);
+    if let Some(command) = project.take_part_command(progress) {
         offer += &format!(" To continue from its code, run `{command}`.");
+    }
+    if let Some(command) = project.skip_command(progress) {
+        offer += &format!(" To skip the stage, run `{command}`.");
     }
     output::paragraph(&offer)
 }

@@ -1,5 +1,6 @@
 //! `backlings restore`: lists, shows and restores the learner's earlier code.
 
+use backlings_course::Exercise;
 use backlings_progress::{Snapshot, Store};
 use backlings_ui::{Style, Tone, diff, output};
 use backlings_workspace::WorkingCopy;
@@ -80,6 +81,7 @@ fn list(copy: WorkingCopy<'_>, store: &Store) -> anyhow::Result<()> {
         rows.push(Row {
             number: Some(code.number),
             owner: code.owner,
+            is_of_other_stage: code.is_of_other_stage,
             description: &code.description,
             snapshot: &code.snapshot,
             path: copy.workspace.display_path(&code.snapshot.path),
@@ -89,12 +91,14 @@ fn list(copy: WorkingCopy<'_>, store: &Store) -> anyhow::Result<()> {
         rows.push(Row {
             number: None,
             owner: Owner::Learner,
+            is_of_other_stage: false,
             description: &snapshot.why,
             snapshot,
             path: copy.workspace.display_path(&snapshot.path),
         });
     }
-    output::lines(render(&rows))?;
+    rows.sort_by_key(|row| row.is_of_other_stage);
+    output::lines(render(copy.exercise, &rows))?;
 
     if !earlier_code.is_empty() && output::columns().is_some() {
         output::lines([format!(
@@ -109,6 +113,7 @@ struct Row<'a> {
     /// The number that `--version` accepts. A snapshot of the tests has none.
     number: Option<usize>,
     owner: Owner,
+    is_of_other_stage: bool,
     description: &'a str,
     snapshot: &'a Snapshot,
     path: String,
@@ -123,23 +128,36 @@ impl Row<'_> {
         }
     }
 
+    fn group_heading(&self, stage: &Exercise) -> String {
+        if self.is_of_other_stage {
+            "From the project's other stages:".into()
+        } else {
+            format!("From {}:", stage.name)
+        }
+    }
+
     fn without_path(&self, owner_width: usize) -> String {
         let number = self.number.map_or("-".into(), |it| it.to_string());
         let id = self
             .number
             .map_or("-".into(), |_| CodeId::of(self.snapshot).to_string());
         let at = self.snapshot.at.to_zoned(TimeZone::system());
-        let time = at.strftime("%Y-%m-%d %H:%M:%S");
-        format!(
-            "{id:id_width$} {number:>3}  {time}  {:owner_width$}  {}",
-            self.owner_label(),
-            self.description,
-            id_width = CodeId::LENGTH
+        let time = at.strftime("%Y-%m-%d %H:%M:%S").to_string();
+        columns(
+            [&id, &number, &time, self.owner_label(), self.description],
+            owner_width,
         )
     }
 }
 
-fn render(rows: &[Row<'_>]) -> Vec<String> {
+/// Aligns the cells of a row, or of the headings.
+fn columns([id, number, time, owner, description]: [&str; 5], owner_width: usize) -> String {
+    let id_width = CodeId::LENGTH;
+    format!("{id:id_width$} {number:>3}  {time:19}  {owner:owner_width$}  {description}")
+}
+
+fn render(exercise: &Exercise, rows: &[Row<'_>]) -> Vec<String> {
+    let style = Style::stdout();
     let owner_widths = rows.iter().map(|row| row.owner_label().len());
     let owner_width = owner_widths.max().unwrap_or(0);
     let texts = Vec::from_iter(rows.iter().map(|row| row.without_path(owner_width)));
@@ -149,11 +167,18 @@ fn render(rows: &[Row<'_>]) -> Vec<String> {
     let fits = |row: &Row<'_>| output::columns().is_none_or(|it| width + 1 + row.path.len() <= it);
     let shows_paths = rows.iter().all(fits);
 
-    let mut lines = Vec::new();
+    let headings = columns(["ID", "No.", "Saved", "Whose", "What"], owner_width);
+    let mut lines = vec![style.paint(Tone::Strong, headings)];
+    let mut group = None;
     for (row, text) in rows.iter().zip(texts) {
+        if exercise.is_stage() && group != Some(row.is_of_other_stage) {
+            group = Some(row.is_of_other_stage);
+            lines.push(style.paint(Tone::Info, row.group_heading(exercise)));
+        }
+
         // The tests' snapshots can only be copied by hand.
         if shows_paths || row.number.is_none() {
-            let path = Style::stdout().paint(Tone::Dim, &row.path);
+            let path = style.paint(Tone::Dim, &row.path);
             lines.push(format!("{text:width$} {path}"));
         } else {
             lines.push(text);

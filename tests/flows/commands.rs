@@ -312,7 +312,7 @@ fn reset_and_restore_lose_nothing() {
     project.save("second", "// version two");
     project.run(&["reset", "second"]);
     let list = stdout(&project.run(&["restore", "second", "--list"]));
-    assert_eq!(list.lines().count(), 2, "{list}");
+    assert_eq!(list.lines().skip(1).count(), 2, "{list}");
     assert_eq!(
         project
             .run(&["restore", "second", "--version", "2"])

@@ -186,7 +186,8 @@ pub fn recap(context: &Context, before: &Progress, style: &Style) -> anyhow::Res
     if progress.done == before.done && progress.parts == before.parts {
         return Ok(Vec::new());
     }
-    let Some(recap) = Recap::after_pass(course, before, progress) else {
+    let activity = context.activity()?;
+    let Some(recap) = Recap::after_pass(course, before, progress, &activity) else {
         return Ok(Vec::new());
     };
 

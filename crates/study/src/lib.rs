@@ -36,6 +36,7 @@ mod fixture;
 
 pub use activity::{activity, current_names, today};
 pub use completion::parts::{PassedParts, passed_parts, revealed_parts};
+pub use completion::passed_over::PassedOver;
 pub use completion::step::{Step, StepPart};
 pub use completion::{Completion, State};
 pub use inclusion::{

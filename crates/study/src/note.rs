@@ -86,9 +86,11 @@ pub enum Note {
 pub struct StartingCode {
     pub stage: String,
     pub language: Language,
-    /// Whether the project has changed since it was created.
+    /// Whether a project that it replaces has changed since it was created.
     pub replaces_work: bool,
     pub reason: JoinReason,
+    /// The other project that the stage's tests start, if that gets its reference at the same time.
+    pub with_companion: Option<String>,
 }
 
 /// The offer of a stage's patch.

@@ -215,7 +215,15 @@ fn starting_code(offer: &StartingCode, audience: Audience) -> String {
     } else {
         ""
     };
-    let how_to_get = format!("{instruction} to get the starting code in {language}{backup}.");
+    // The command only replaces the stage's own project, and the companion is offered after that.
+    let companion = match &offer.with_companion {
+        Some(project) if audience == Audience::Watch => {
+            format!(", with a finished {project} project")
+        }
+        Some(_) | None => String::new(),
+    };
+    let how_to_get =
+        format!("{instruction} to get the starting code in {language}{companion}{backup}.");
 
     let how_to_catch_up = |CatchUp { first, stages }: &CatchUp| {
         let stages = match stages {

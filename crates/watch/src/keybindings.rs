@@ -117,7 +117,7 @@ pub const OCCASIONAL: [Binding; 13] = [
     binding(&[Key::Char('d')], Action::ShowOutput, "show passing tests' output"),
     binding(&[Key::Char('e')], Action::RealCheck, "run the real tool"),
     binding(&[Key::Char('g')], Action::GoTo, "go back to your work"),
-    binding(&[Key::Char('j')], Action::Join, "get a stage's starting code"),
+    binding(&[Key::Char('j')], Action::Join, "get starting code, or skip ahead"),
     binding(&[Key::Tab], Action::Project, "put the project first, or back"),
     binding(&[Key::Char('v')], Action::Review, "start today's review"),
     binding(&[Key::Char('+')], Action::QueueReview, "review this tomorrow"),

@@ -39,7 +39,7 @@ pub(super) fn language(
     }
 
     check_ticket_language(stage, learners_language, fallback, options)?;
-    if options.take && !may_switch_to(context, stage, fallback) {
+    if options.take {
         return Err(no_reference(stage, learners_language, fallback).into());
     }
     output::note(format!(
@@ -77,16 +77,6 @@ fn no_reference(stage: &Exercise, language: Language, fallback: Language) -> Usa
         stage.name,
         fallback.name()
     ))
-}
-
-/// Returns whether the learner writes `language`, and joins the project after `stage` with no work to lose.
-fn may_switch_to(context: &Context, stage: &Exercise, language: Language) -> bool {
-    if !context.store.progress().languages.accepts(language) {
-        return false;
-    }
-
-    let entry = projects::project_entry_after(context, stage);
-    entry.is_some_and(|entry| !entry.starting_code.replaces_work)
 }
 
 /// Returns what the learner should know about the reference.
@@ -155,7 +145,6 @@ pub(super) fn take(
     language: Language,
 ) -> anyhow::Result<()> {
     let name = &stage.name;
-    let entry = projects::project_entry_after(context, stage);
     let Taken {
         saved,
         description,
@@ -171,13 +160,14 @@ pub(super) fn take(
     lines.extend(saved.describe(&context.workspace));
     lines.push(crate::commands::reset::WAY_BACK.into());
 
-    if let Some(entry) = entry {
-        let next = entry.stage;
-        lines.push(format!("Run `backlings watch {next}` to begin your stage."));
-    } else if !context.store.progress().is_done(name) {
-        let kind = stage.kind.name();
+    let progress = context.store.progress();
+    if let Some(command) = ProjectCode::of(context, stage).skip_command(progress) {
         lines.push(format!(
-            "Run `backlings run {name}` to complete the {kind}."
+            "To skip the stage without testing this code, run `{command}`."
+        ));
+    } else if stage.is_ticket() && !progress.is_done(name) {
+        lines.push(format!(
+            "Run `backlings run {name}` to complete the ticket."
         ));
     }
     output::lines(lines)

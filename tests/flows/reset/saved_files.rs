@@ -47,7 +47,7 @@ fn tests_that_a_run_replaced_are_listed_without_a_number() {
     write(&project.folder("first").join("tests.rs"), "// my tests");
     project.run(&["run", "first"]);
     let list = project.stdout_of(&["restore", "first", "--list"]);
-    assert!(list.starts_with("- "), "{list}");
+    assert!(list.starts_with("ID ") && list.contains("\n- "), "{list}");
     let snapshot = path_after(&project, &list, "edited tests ");
     assert_eq!(read(&snapshot.join("tests.rs")), "// my tests");
 }

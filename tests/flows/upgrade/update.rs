@@ -280,6 +280,7 @@ fn both_names_of_a_renamed_exercise_work_before_the_update() {
             project
                 .stdout_of(&["restore", name, "--list"])
                 .lines()
+                .skip(1)
                 .count()
                 >= 2
         );

@@ -177,6 +177,46 @@ fn a_learner_who_skipped_the_companion_is_offered_its_reference() {
 }
 
 #[test]
+fn one_key_gets_both_projects_and_one_undo_brings_both_back() {
+    let project = workspace();
+    project.succeed(&["reset", "one"]);
+    write(&project.own("main.sh"), &script("mine"));
+    save_echo(&project, &script("my echo"));
+    let echo = || fs::read_to_string(project.workspace().join("projects/echo/main.sh")).unwrap();
+    let bypassed = || project.json(&["progress"]).1["bypassed"].clone();
+
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "both"]));
+    terminal.wait_for_text("Press j");
+    terminal.send("j");
+    terminal.wait_for_text("(y/n)");
+    terminal.send("y");
+    terminal.wait_for_text("now has the starting code for both");
+    drop(terminal);
+    assert_eq!(project.read_own("main.sh"), script("one"));
+    assert_eq!((echo(), bypassed()), (script("ping pong"), 3.into()));
+
+    project.succeed(&["undo", "--yes"]);
+    assert_eq!(project.read_own("main.sh"), script("mine"));
+    assert_eq!((echo(), bypassed()), (script("my echo"), 0.into()));
+}
+
+#[test]
+fn the_starting_code_leaves_a_companion_that_has_passed() {
+    let project = workspace();
+    project.succeed(&["reset", "one"]);
+    save_echo(&project, &script("my ping pong"));
+    project.succeed(&["run", "pong"]);
+
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "both"]));
+    terminal.wait_for_text("Press j");
+    terminal.send("j");
+    terminal.wait_for_text("now has the starting code for both");
+
+    let echo = fs::read_to_string(project.workspace().join("projects/echo/main.sh"));
+    assert_eq!(echo.unwrap(), script("my ping pong"));
+}
+
+#[test]
 fn a_save_of_the_companion_reruns_the_stage_and_restarts_serve() {
     let project = workspace();
     for args in [&["watch", "both"][..], &["serve", "both", "--port", "0"]] {

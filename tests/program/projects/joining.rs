@@ -11,7 +11,7 @@ use backlings_workspace::projects::ProjectCode;
 
 use super::fixture::{pass, script};
 use crate::support::pty::Terminal;
-use crate::support::{TestProject, assert_has, stderr, write};
+use crate::support::{TestProject, assert_has, one_line, stderr, write};
 
 /// Creates a workspace whose roadmap begins at the stage `two`.
 fn late_roadmap() -> TestProject {
@@ -82,7 +82,7 @@ fn one_key_gets_the_starting_code_and_its_map() {
     terminal.send("q");
     assert!(!terminal.wait_for_text("Not started").contains("Press j"));
     terminal.send("j");
-    terminal.wait_for_text("no starting code");
+    terminal.wait_for_text("Skip two, and get the starting code for three?");
 }
 
 #[test]
@@ -197,7 +197,37 @@ fn run_suggests_a_command_that_gets_the_starting_code() {
 #[test]
 fn taking_the_previous_stage_leads_to_the_learners_own() {
     let output = late_roadmap().succeed(&["solution", "one", "--spoil", "--take"]);
-    assert_has(&output, "`backlings watch two`");
+    assert_has(&output, "`backlings reset two --language sh`");
+}
+
+#[test]
+fn one_key_gets_past_any_stage_without_testing_it() {
+    let project = TestProject::with_script_project();
+    write(&project.own("main.sh"), &script("mine"));
+    let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "three"]));
+
+    terminal.wait_for_text("Press j");
+    terminal.send("j");
+    terminal.wait_for_text("(y/n)");
+    terminal.send("y");
+    terminal.wait_for_text("0/4 steps done, 2 skipped");
+    assert_eq!(project.read_own("main.sh"), script("one two"));
+
+    // No stage builds on the last one, so it is skipped like any exercise.
+    terminal.send("j");
+    terminal.wait_for_text("Skip it?");
+    terminal.send("y");
+    terminal.wait_for_text("0/4 steps done, 3 skipped");
+    assert_eq!(counts(&project), [0, 3]);
+}
+
+#[test]
+fn a_stage_offers_its_starting_code_even_after_the_previous_reference_was_taken() {
+    let project = TestProject::with_script_project();
+    project.succeed(&["solution", "two", "--spoil", "--take"]);
+
+    let output = one_line(&project.fail(1, &["run", "three"]));
+    assert_has(&output, "`backlings reset three --language sh`");
 }
 
 /// Returns the numbers of passed and of skipped exercises.
@@ -251,7 +281,7 @@ fn resetting_a_passed_stage_makes_the_skipped_ones_after_it_pending() {
 }
 
 #[test]
-fn one_key_skips_ahead_to_the_next_block_and_another_goes_back() {
+fn one_key_skips_ahead_to_the_next_stage_and_another_goes_back() {
     let project = stuck_in_week_one();
     let terminal = Terminal::run(&project.workspace(), project.command(&["watch", "one"]));
     terminal.wait_for_text("0/4 steps done");
@@ -315,10 +345,8 @@ fn slow_the_commands_for_joining_conduit_succeed_in_every_language() {
                 let is_path = (path.contains('.') || path.ends_with('/')) && !path.contains('*');
                 assert!(!is_path || dir.join(path).exists(), "{init}: {path}");
             }
-            if let Some(take) = ProjectCode::new(&workspace, &course, stage).take_command(progress)
-            {
-                project.succeed(&commands(&take)[0]);
-            }
+            let skip = ProjectCode::new(&workspace, &course, stage).skip_command(progress);
+            project.succeed(&commands(&skip.unwrap())[0]);
         }
     }
 }

@@ -79,10 +79,18 @@ fn a_stage_without_its_server_is_skipped_along_with_the_later_ones() {
         assert_eq!(code, 3, "{output}");
         assert_has(&output, "Redis was not found");
     }
+    for command in ["list", "progress"] {
+        let (_, output) = labs::run(&project, &[command]);
+        assert!(!output.contains("skipped"), "{output}");
+    }
+
     write(&project.own("main.sh"), &script("one"));
     let (_, output) = labs::run(&project, &["run", "one"]);
     assert_has(&output, "two is skipped for now");
     assert_has(&output, "next: plain");
+    assert_has(&labs::run(&project, &["list"]).1, "1 skipped");
+
+    project.mark_done("plain");
     assert_has(&labs::run(&project, &["list"]).1, "2 skipped");
 }
 

@@ -249,6 +249,20 @@ fn run_sums_up_the_week_and_the_roadmap_that_it_ends() {
 }
 
 #[test]
+fn a_roadmap_with_skips_ends_without_being_called_finished() {
+    let project = two_weeks();
+    project.mark_done("first");
+    project.succeed(&["skip", "second"]);
+    project.solve("third");
+
+    for command in [&["run", "third"][..], &["progress"]] {
+        let ending = project.stdout_of(command);
+        assert_has_all(&ending, &["End of the roadmap", "You built", "You skipped"]);
+        assert!(!ending.contains("finished"), "{ending}");
+    }
+}
+
+#[test]
 #[cfg(unix)]
 fn watch_mode_forgives_a_break_and_ends_the_week_in_a_small_panel() {
     use crate::support::pty::Terminal;
@@ -370,7 +384,7 @@ fn assert_panel_has_the_essentials(panel: &str, json: &Value, point: Point) {
         Point::Day1 => &["Week 1 of 16", "Next step "][..],
         Point::Week5 => &["Week 5 of 16", "Next step "],
         Point::AfterBreak => &["Welcome back", "roadmap --resume", "Next step "],
-        Point::End => &["Roadmap finished", "You built", "Next"],
+        Point::End => &["You built", "Next", "--history", "backlings mock"],
     };
     assert_has_all(panel, place);
 

@@ -151,7 +151,7 @@ fn a_tested_revision_is_listed_after_the_snapshots_and_shown_before_it_is_restor
     assert_has(&project.fail(2, &["restore", "first"]), "--list");
     project.succeed(&["reset", "first"]);
     let list = project.succeed(&["restore", "first", "--list"]);
-    let rows = Vec::from_iter(list.lines());
+    let rows = Vec::from_iter(list.lines().skip(1));
     assert_has(rows[0], "reset");
     assert_has_all(rows[1], &[" 3 ", "1 of 2 tests"]);
 
@@ -249,7 +249,11 @@ fn the_ids_of_earlier_code_never_shift() {
         project.record("first", VerdictKind::CompileFailed);
     }
     let list = project.stdout_of(&["restore", "first", "--list"]);
-    let ids = Vec::from_iter(list.lines().map(|row| row.split(' ').next().unwrap()));
+    let ids = Vec::from_iter(
+        list.lines()
+            .skip(1)
+            .map(|row| row.split(' ').next().unwrap()),
+    );
 
     for (row, expected) in [(0, "v3"), (1, "v2"), (2, "v1"), (2, "v1")] {
         project.succeed(&["restore", "first", "--version", ids[row]]);

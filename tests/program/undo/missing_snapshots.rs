@@ -63,7 +63,8 @@ fn restoring_an_unreadable_snapshot_by_its_id_fails() {
     project.mark_done("first");
     project.succeed(&["reset", "first"]);
     let list = project.succeed(&["restore", "first", "--list"]);
-    let id = list.split_whitespace().next().unwrap();
+    let first_row = list.lines().nth(1).unwrap();
+    let id = first_row.split(' ').next().unwrap();
 
     // Unlike missing permissions, a broken link can't be read by root either.
     let link = only_snapshot(&project, "01_basics/first").join("notes.md");

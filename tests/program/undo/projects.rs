@@ -29,6 +29,31 @@ fn restoring_a_project_brings_back_the_passes_of_all_its_stages() {
 }
 
 #[test]
+fn the_list_of_earlier_code_has_the_named_stage_first() {
+    let project = TestProject::with_script_project();
+    for (stage, names) in [("one", "my one"), ("two", "my one two")] {
+        pass(&project, stage, names);
+    }
+    for attempt in ["first try", "second try"] {
+        write(&project.own("main.sh"), &script(attempt));
+        project.fail(1, &["run", "three"]);
+    }
+    project.succeed(&["reset", "two"]);
+
+    let list = project.stdout_of(&["restore", "three", "--list"]);
+    let (own, _) = list.split_once("other stages").unwrap_or((&list, ""));
+    assert_has(own, "From three:");
+    assert_has(own, "0 of 1 test");
+
+    write(&project.own("main.sh"), &script("edited"));
+    let list = project.stdout_of(&["restore", "one", "--list"]);
+    let (own, others) = list.split_once("other stages").unwrap();
+    assert_has(own, "passed");
+    assert!(!own.contains("three") && !own.contains("reset"), "{list}");
+    assert_has(others, "in three");
+}
+
+#[test]
 fn neither_starting_over_nor_undoing_it_touches_notes_ignored_files_or_a_repository() {
     let project = two_stages_passed();
     write(&project.own(".gitignore"), "secret\n");

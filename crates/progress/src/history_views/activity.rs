@@ -62,7 +62,8 @@ pub struct Effort {
     pub last: Option<Timestamp>,
     /// Whether the learner has tested code of their own that they haven't reset since.
     pub has_own_code: bool,
-    /// Whether it is a stage whose own tests have passed, and whose code hasn't been replaced since.
+    /// Whether it is a stage whose own tests have passed, and that hasn't been reset or restored since. A
+    /// solution that the learner sees or takes after that doesn't count as help.
     pub has_passed_own_tests: bool,
     /// Whether the learner has reset it since they last started the course over.
     pub was_reset: bool,
@@ -178,6 +179,7 @@ impl Activity {
         if entry.is_part_solution()
             && let Some(part) = line.details().and_then(|details| details.shown_part)
             && let Some(effort) = self.exercises.get_mut(&*entry.exercise)
+            && !effort.has_passed_own_tests
             && let Some(round) = &mut effort.open
         {
             round.see_part(part);
@@ -320,6 +322,12 @@ impl Effort {
         self.rounds.iter().all(|round| round.solution)
     }
 
+    /// Returns whether any of the unfinished round's passed parts may have come from the solution.
+    pub fn has_seen_solution_in_open_round(&self) -> bool {
+        let round = self.open.as_ref();
+        round.is_some_and(|round| round.solution || !round.seen_parts.is_empty())
+    }
+
     /// Applies a history entry and returns whether it completed a round.
     fn apply(&mut self, entry: &Entry<'_>, at: Timestamp, milestone: Option<Timestamp>) -> bool {
         let is_verdict = entry.event.is_empty();
@@ -330,14 +338,14 @@ impl Effort {
             self.has_own_code = true;
         }
 
-        if entry.is(Event::Reset) || entry.is(Event::Restore) {
+        let starts_round =
+            entry.is(Event::Review) || entry.is(Event::Reset) || entry.is(Event::Reopen);
+        if starts_round || entry.is(Event::Restore) {
             self.has_passed_own_tests = false;
         } else if entry.is(Event::OwnTestsPassed) {
             self.has_passed_own_tests = true;
         }
 
-        let starts_round =
-            entry.is(Event::Review) || entry.is(Event::Reset) || entry.is(Event::Reopen);
         if starts_round {
             self.open.get_or_insert_default();
             return false;
@@ -378,6 +386,7 @@ impl Effort {
         let reveals_solution = entry.is(Event::Solution) || entry.is(Event::Take);
         if reveals_solution
             && !entry.is_part_solution()
+            && !self.has_passed_own_tests
             && let Some(round) = &mut self.open
         {
             round.solution = true;

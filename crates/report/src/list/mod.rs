@@ -10,7 +10,7 @@ use std::io::{IsTerminal, stdout};
 use backlings_base::exit::UsageError;
 use backlings_course::{Course, Exercise, ExerciseKind, Filter, Section, Status};
 use backlings_study::outline::Assignment;
-use backlings_study::{PassedParts, is_optional, is_skipped, selection};
+use backlings_study::{PassedParts, is_optional, selection};
 use backlings_ui::table::{Column, Table};
 use backlings_ui::terminal::Terminal;
 use backlings_ui::{Mark, Style, Tone, output};
@@ -161,6 +161,10 @@ impl<'a> Listing<'a> {
         let has_work_in_later_row = portion.is_done && !progress.is_done(&exercise.name);
         let awaits_mark = self.current == Some(&exercise.name) && self.current_row.is_none();
         let is_current = awaits_mark && !has_work_in_later_row;
+        let is_skipped = self
+            .learner
+            .passed_over
+            .shows_as_skipped(progress, exercise);
 
         let mark = if portion.is_done {
             Mark::Passed
@@ -171,7 +175,7 @@ impl<'a> Listing<'a> {
             Mark::Pending
         } else if unfinished.is_some() {
             Mark::Started
-        } else if is_skipped(progress, exercise) {
+        } else if is_skipped {
             Mark::Skipped
         } else {
             Mark::Pending
@@ -189,7 +193,7 @@ impl<'a> Listing<'a> {
             unfinished.state()
         } else if is_optional(progress, exercise) {
             "optional".into()
-        } else if is_skipped(progress, exercise) {
+        } else if is_skipped {
             credit.map_or("skipped".into(), |it| format!("{it}, skipped"))
         } else {
             format!("{} min", portion.minutes)

@@ -71,7 +71,9 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
             learner.course.is_warm_up(exercise) && why_optional(progress, exercise).is_none()
         });
 
-    let mut summary = format!("In this list: {}", Completion::of(progress, counted));
+    let steps =
+        Completion::of_selection(&progress.roadmap, progress, &counted, &learner.passed_over);
+    let mut summary = format!("In this list: {steps}");
     let is_selected = |name: &str| selected.iter().any(|it| it.name == name);
     let started = learner
         .unfinished

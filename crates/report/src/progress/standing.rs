@@ -88,7 +88,7 @@ impl<'a> StandingJson<'a> {
     pub(super) fn new(context: &'a Context, activity: &Activity, agenda: &Agenda) -> Self {
         let (week, recap) = match &agenda.focus {
             Focus::Week(week) => (Some(WeekJson::new(week)), week.previous.as_ref()),
-            Focus::Finished { recap, .. } => (None, Some(recap)),
+            Focus::Finished { recap, .. } => (None, Some(&**recap)),
             Focus::Interview { .. } => (None, None),
         };
         let weak_subjects = weak_subjects(&context.course, context.store.progress(), activity);

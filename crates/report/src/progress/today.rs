@@ -3,7 +3,7 @@
 
 use backlings_base::text::{self, count, minutes};
 use backlings_course::standard_names;
-use backlings_study::agenda::{Agenda, Focus};
+use backlings_study::agenda::{Agenda, Focus, Onward};
 use backlings_study::recap::Recap;
 use backlings_ui::layout::{Layout, Priority, list_within, list_within_with};
 use backlings_ui::week::View;
@@ -41,11 +41,7 @@ pub(super) fn lines(progress: &Progress<'_>, statistics: &str, rows: usize) -> V
 
     let view = View::of(agenda, &style);
     match &agenda.focus {
-        Focus::Finished {
-            recap,
-            next_roadmap,
-            ..
-        } => today.add_finish(recap, next_roadmap.as_deref()),
+        Focus::Finished { recap, onward, .. } => today.add_finish(recap, onward),
         Focus::Week(_) | Focus::Interview { .. } => {
             today.add_week(agenda, &view);
             today.add_upcoming_steps(&view);
@@ -61,7 +57,7 @@ pub(super) fn lines(progress: &Progress<'_>, statistics: &str, rows: usize) -> V
         let names = list_within(&view.untouched, ", ", today.room());
         today.add_line(Priority::High, "Not started", &names);
     }
-    today.add_skipped(progress);
+    today.add_missing_software(progress);
     today.add_weak_subjects(&progress.details.weak_subjects);
 
     if !statistics.is_empty() {
@@ -112,17 +108,27 @@ struct Today {
 }
 
 impl Today {
-    fn add_finish(&mut self, finished: &Recap, next_roadmap: Option<&str>) {
+    fn add_finish(&mut self, finished: &Recap, onward: &Onward) {
         self.add_paragraph(Priority::Required, Tone::Strong, &recap::headline(finished));
         if !finished.built.is_empty() {
             let built = list_built(&finished.built, 2 * self.room());
             self.add(Priority::High, "You built", &built);
         }
-        self.add(
-            Priority::Required,
-            "Next",
-            &recap::after_roadmap(next_roadmap),
-        );
+        if !finished.skipped.is_empty() {
+            let skipped = list_within(&finished.skipped, ", ", self.room());
+            self.add_line(Priority::High, "You skipped", &skipped);
+        }
+
+        for (index, (label, advice)) in recap::after_roadmap(finished, onward)
+            .into_iter()
+            .enumerate()
+        {
+            let priority = match index {
+                0 => Priority::Required,
+                _ => Priority::High,
+            };
+            self.add(priority, label, &advice);
+        }
     }
 
     fn add_week(&mut self, agenda: &Agenda, view: &View) {
@@ -204,12 +210,12 @@ impl Today {
         }
     }
 
-    /// Explains the skipped steps that the learner didn't choose.
-    fn add_skipped(&mut self, progress: &Progress<'_>) {
+    /// Says how much of the roadmap can't run on this machine.
+    fn add_missing_software(&mut self, progress: &Progress<'_>) {
         if progress.plan.is_none() && progress.without_server > 0 {
             let exercises = count(progress.without_server, "exercise");
-            let reason = format!("{exercises} until you install a server or a tool");
-            self.add(Priority::Medium, "Skipping", &reason);
+            let advice = format!("Servers or tools for {exercises}: `backlings doctor`");
+            self.add(Priority::Medium, "To install", &advice);
         }
     }
 

@@ -111,10 +111,18 @@ pub enum Focus {
     },
     /// No step of their roadmap is pending.
     Finished {
-        recap: Recap,
+        recap: Box<Recap>,
         skills: Option<Box<Skills>>,
-        next_roadmap: Option<String>,
+        onward: Onward,
     },
+}
+
+/// What the learner can do after their roadmap.
+#[derive(Clone, Debug)]
+pub struct Onward {
+    pub next_roadmap: Option<String>,
+    /// Whether the course has interview plans and mock interviews.
+    pub has_interviews: bool,
 }
 
 /// An exercise to solve again.
@@ -251,18 +259,24 @@ impl AgendaSources<'_> {
             };
         }
 
-        let next_roadmap = course
-            .roadmaps()
-            .iter()
-            .find(|roadmap| !roadmap.after.is_empty() && roadmap.after == progress.roadmap)
-            .map(|roadmap| roadmap.name.clone());
         match Week::of(course, progress, self.activity, &self.schedule, self.today) {
             Some(week) => Focus::Week(Box::new(week)),
             None => Focus::Finished {
-                recap: Recap::of_roadmap(course, progress),
+                recap: Box::new(Recap::of_roadmap(course, progress, self.activity)),
                 skills: Skills::of(course, self.guide, progress, self.activity).map(Box::new),
-                next_roadmap,
+                onward: self.onward(),
             },
+        }
+    }
+
+    fn onward(&self) -> Onward {
+        let mut roadmaps = self.course.roadmaps().iter();
+        let next_roadmap = roadmaps
+            .find(|roadmap| !roadmap.after.is_empty() && roadmap.after == self.progress.roadmap);
+
+        Onward {
+            next_roadmap: next_roadmap.map(|roadmap| roadmap.name.clone()),
+            has_interviews: self.guide.plan.is_some(),
         }
     }
 

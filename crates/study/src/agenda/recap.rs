@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use backlings_base::text::count;
 use backlings_course::{Course, Exercise};
-use backlings_progress::Progress;
+use backlings_progress::{Activity, Progress};
 
 use crate::roadmap::outline::{Entry, Unit, outline};
 use crate::{Completion, Sequence, State, today};
@@ -19,14 +19,24 @@ pub struct Recap {
     pub steps: Completion,
     /// The names of the exercises that were skipped.
     pub skipped: Vec<String>,
-    /// What they built: the projects first, and then the other exercises' titles, longest first.
+    /// What they built: the projects first, and then the other exercises' titles, longest first. That
+    /// leaves out whatever they passed after seeing its solution.
     pub built: Vec<String>,
+    /// The project in which they built the most, if there is one.
+    pub portfolio: Option<Portfolio>,
     /// The names of the exercises that still have a pending step in it.
     pub pending: Vec<String>,
 }
 
+/// A project that is worth exporting, and one of its stages.
+#[derive(Clone, Debug)]
+pub struct Portfolio {
+    pub project: String,
+    pub stage: String,
+}
+
 impl Recap {
-    pub fn of_roadmap(course: &Course, progress: &Progress) -> Self {
+    pub fn of_roadmap(course: &Course, progress: &Progress, activity: &Activity) -> Self {
         let units = outline(course, progress);
         let entries: Vec<_> = units.iter().flat_map(|unit| &unit.entries).collect();
         let roadmap = course.roadmap(&progress.roadmap);
@@ -34,54 +44,56 @@ impl Recap {
         Self {
             title: roadmap.map(|it| it.title.clone()).unwrap_or_default(),
             steps: Sequence::of_roadmap(course, progress).completion(),
-            ..Self::of(&entries, None)
+            ..Self::of(&entries, None, activity)
         }
     }
 
     /// Returns the recap of the last week before `week` that has steps, if the learner has reached its end.
-    pub(crate) fn of_week_before(units: &[Unit<'_>], week: u32) -> Option<Self> {
+    pub(crate) fn of_week_before(
+        units: &[Unit<'_>],
+        week: u32,
+        activity: &Activity,
+    ) -> Option<Self> {
         let mut earlier = (1..week).rev();
         let week = earlier.find(|week| !steps_in(units, *week).is_empty())?;
-        has_ended(units, week).then(|| Self::of_week(units, week))
+        let has_ended = has_ended(&steps_in(units, week), |entry| entry.state == State::Done);
+        has_ended.then(|| Self::of_week(units, week, activity))
     }
 
     /// Returns the recap of what a pass has just ended, given the progress before and after it. An
     /// interview plan has no weeks.
-    pub fn after_pass(course: &Course, before: &Progress, after: &Progress) -> Option<Self> {
+    pub fn after_pass(
+        course: &Course,
+        before: &Progress,
+        after: &Progress,
+        activity: &Activity,
+    ) -> Option<Self> {
         if after.active_interview_plan(today()).is_some() {
             return None;
         }
 
         let units = outline(course, after);
         let entries = || units.iter().flat_map(|unit| &unit.entries);
-        let has_just_passed = |entry: &&Entry<'_>| {
-            entry.state == State::Done && entry.step().is_some_and(|step| !step.is_done(before))
-        };
-        let just_passed: Vec<_> = entries().filter(has_just_passed).collect();
+        let is_done = |entry: &Entry<'_>| entry.state == State::Done;
+        let was_done = |entry: &Entry<'_>| entry.step().is_none_or(|step| step.is_done(before));
+        let just_passed = Vec::from_iter(entries().filter(|it| is_done(it) && !was_done(it)));
 
         let is_pending =
             |entry: &Entry<'_>| entry.state == State::Pending && entry.step().is_some();
         if !just_passed.is_empty() && !entries().any(is_pending) {
-            return Some(Self::of_roadmap(course, after));
+            return Some(Self::of_roadmap(course, after, activity));
         }
 
-        for entry in just_passed.iter().rev() {
-            let Some(week) = entry.week else {
-                continue;
-            };
-            let steps = steps_in(&units, week);
-            let is_last = steps.last().is_some_and(|last| last.step() == entry.step());
-            let is_complete = steps.iter().all(|step| step.state == State::Done);
-
-            // A week also ends with its last step, even if earlier ones are still pending.
-            if is_complete || (is_last && has_ended(&units, week)) {
-                return Some(Self::of_week(&units, week));
-            }
-        }
-        None
+        // A week ends once, so the steps that were left over don't end it again.
+        let mut weeks = just_passed.iter().rev().filter_map(|entry| entry.week);
+        let week = weeks.find(|week| {
+            let steps = steps_in(&units, *week);
+            has_ended(&steps, is_done) && !has_ended(&steps, was_done)
+        })?;
+        Some(Self::of_week(&units, week, activity))
     }
 
-    fn of_week(units: &[Unit<'_>], week: u32) -> Self {
+    fn of_week(units: &[Unit<'_>], week: u32, activity: &Activity) -> Self {
         let has_week = |unit: &&Unit<'_>| unit.weeks.as_ref().is_some_and(|it| it.contains(&week));
         let unit = units.iter().find(has_week);
         let entries: Vec<_> = unit
@@ -92,11 +104,11 @@ impl Recap {
 
         Self {
             title: unit.map(|it| it.theme.clone()).unwrap_or_default(),
-            ..Self::of(&entries, Some(week))
+            ..Self::of(&entries, Some(week), activity)
         }
     }
 
-    fn of(entries: &[&Entry<'_>], week: Option<u32>) -> Self {
+    fn of(entries: &[&Entry<'_>], week: Option<u32>, activity: &Activity) -> Self {
         let exercises_with = |state: State| {
             let entries = entries.iter().filter(|entry| entry.state == state);
             let mut exercises: Vec<_> = entries.filter_map(|entry| entry.exercise()).collect();
@@ -107,11 +119,15 @@ impl Recap {
         let skipped = exercises_with(State::Skipped);
         let steps = entries.iter().filter(|entry| entry.counts);
 
+        let mut own_work = exercises_with(State::Done);
+        own_work.retain(|exercise| is_own_work(activity, exercise));
+
         Self {
             week,
-            steps: steps.map(|entry| entry.state).collect(),
+            steps: steps.map(|entry| entry.shown_state).collect(),
             skipped: skipped.iter().map(|it| it.name.clone()).collect(),
-            built: built(entries, exercises_with(State::Done), week),
+            portfolio: portfolio(&own_work),
+            built: built(entries, own_work, week),
             pending: pending.iter().map(|it| it.name.clone()).collect(),
             ..Self::default()
         }
@@ -127,10 +143,35 @@ fn steps_in<'u, 'c>(units: &'u [Unit<'c>], week: u32) -> Vec<&'u Entry<'c>> {
 }
 
 /// Returns whether the learner has passed a week's last step, and at least half of all its steps.
-fn has_ended(units: &[Unit<'_>], week: u32) -> bool {
-    let steps = steps_in(units, week);
-    let done = steps.iter().filter(|it| it.state == State::Done).count();
-    steps.last().is_some_and(|last| last.state == State::Done) && 2 * done >= steps.len()
+fn has_ended(steps: &[&Entry<'_>], is_done: impl Fn(&Entry<'_>) -> bool) -> bool {
+    let done = steps.iter().filter(|step| is_done(step)).count();
+    steps.last().is_some_and(|last| is_done(last)) && 2 * done >= steps.len()
+}
+
+/// Returns whether the learner has passed an exercise, or its parts so far, without its solution.
+fn is_own_work(activity: &Activity, exercise: &Exercise) -> bool {
+    let Some(effort) = activity.exercises.get(&exercise.name) else {
+        return true;
+    };
+
+    let is_unfinished = effort.rounds.is_empty();
+    let has_borrowed_parts = is_unfinished && effort.has_seen_solution_in_open_round();
+    !effort.needed_solution() && !has_borrowed_parts
+}
+
+/// Returns the project that has the most stages among `exercises`.
+fn portfolio(exercises: &[&Exercise]) -> Option<Portfolio> {
+    let stages = || exercises.iter().filter(|exercise| exercise.is_stage());
+    let stages_in_project = |stage: &Exercise| {
+        let is_sibling = |other: &&&Exercise| other.project() == stage.project();
+        stages().filter(is_sibling).count()
+    };
+
+    let stage = stages().max_by_key(|stage| stages_in_project(stage))?;
+    Some(Portfolio {
+        project: stage.project()?.into(),
+        stage: stage.name.clone(),
+    })
 }
 
 /// Names the work in `entries`, given the exercises that have passed a step in them.
@@ -186,6 +227,7 @@ fn built(entries: &[&Entry<'_>], mut exercises: Vec<&Exercise>, week: Option<u32
 #[cfg(unix)]
 mod tests {
     use backlings_course::Language::Rust;
+    use backlings_progress::Round;
     use jiff::Timestamp;
 
     use super::*;
@@ -216,7 +258,7 @@ mod tests {
     fn recap_after(progress: &mut Progress, step: &Step) -> Option<Recap> {
         let before = progress.clone();
         pass(progress, step);
-        Recap::after_pass(course(), &before, progress)
+        Recap::after_pass(course(), &before, progress, &Activity::default())
     }
 
     #[test]
@@ -235,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn a_week_ends_with_its_last_step_and_again_with_what_was_left() {
+    fn a_week_ends_with_its_last_step_and_not_again_with_what_was_left() {
         let mut progress = junior();
         let mut steps = steps_of_week(&progress, 1);
         let left = steps.remove(steps.iter().position(|it| it.part.is_none()).unwrap());
@@ -248,8 +290,6 @@ mod tests {
         assert_eq!(recap.week, Some(1));
         assert_eq!(recap.pending, [left.exercise.as_str()]);
 
-        let recap = recap_after(&mut progress, &left).unwrap();
-        assert_eq!(recap.steps.remaining(), 0);
         assert!(recap_after(&mut progress, &left).is_none());
     }
 
@@ -260,11 +300,29 @@ mod tests {
             pass(&mut progress, &step);
         }
 
-        let built = Recap::of_week(&outline(course(), &progress), 6).built;
+        let built = Recap::of_week(&outline(course(), &progress), 6, &Activity::default()).built;
         assert!(
             built.iter().any(|it| it.ends_with(" stages in week 6")),
             "{built:?}"
         );
+    }
+
+    #[test]
+    fn a_pass_with_the_solution_is_not_named_as_built() {
+        let mut progress = junior();
+        let mut activity = Activity::default();
+        for (name, solution) in [("two_sum", false), ("conduit_health", true)] {
+            progress.pass(name, Timestamp::UNIX_EPOCH, "ab");
+            let effort = activity.exercises.entry(name.into()).or_default();
+            effort.rounds.push(Round {
+                solution,
+                ..Round::default()
+            });
+        }
+
+        let recap = Recap::of_roadmap(course(), &progress, &activity);
+        assert_eq!(recap.built, [&*course().exercise("two_sum").unwrap().title]);
+        assert!(recap.portfolio.is_none());
     }
 
     #[test]
@@ -284,7 +342,7 @@ mod tests {
 
         let before = progress.clone();
         progress.pass(&last.exercise, Timestamp::UNIX_EPOCH, "ab");
-        let recap = Recap::after_pass(course(), &before, &progress).unwrap();
+        let recap = Recap::after_pass(course(), &before, &progress, &Activity::default()).unwrap();
         assert_eq!((recap.week, recap.built.len()), (None, 1));
         assert!(recap.skipped.len() > 1);
     }

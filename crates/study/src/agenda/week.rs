@@ -106,7 +106,7 @@ impl Week {
         let steps = unit.completion(next_entry.week);
         // The previous week is recapped until the first step of this one has passed.
         let previous = match next_entry.week {
-            Some(week) if steps.done == 0 => Recap::of_week_before(&units, week),
+            Some(week) if steps.done == 0 => Recap::of_week_before(&units, week, activity),
             _ => None,
         };
 

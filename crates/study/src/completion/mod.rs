@@ -1,6 +1,7 @@
 //! Counts the learner's progress.
 
 pub(crate) mod parts;
+pub(crate) mod passed_over;
 pub(crate) mod step;
 
 use std::fmt;
@@ -9,6 +10,7 @@ use backlings_course::Exercise;
 use backlings_progress::Progress;
 
 use crate::inclusion::{is_required_on, is_skipped};
+use passed_over::PassedOver;
 use step::Step;
 
 /// Where a step or a chapter stands.
@@ -42,7 +44,7 @@ pub struct Completion {
 }
 
 impl Completion {
-    /// Counts the steps of the [required](crate::is_required) ones among some exercises.
+    /// Counts the steps of the [required](crate::is_required) ones among exercises that are in order.
     pub fn of<'c>(progress: &Progress, exercises: impl IntoIterator<Item = &'c Exercise>) -> Self {
         Self::on(&progress.roadmap, progress, exercises)
     }
@@ -53,11 +55,26 @@ impl Completion {
         progress: &Progress,
         exercises: impl IntoIterator<Item = &'c Exercise>,
     ) -> Self {
+        let exercises = Vec::from_iter(exercises);
+        let passed_over = PassedOver::among(progress, &exercises);
+        Self::of_selection(roadmap, progress, &exercises, &passed_over)
+    }
+
+    /// Like [`Self::on`], for exercises whose order says nothing about how far the learner has come.
+    pub fn of_selection(
+        roadmap: &str,
+        progress: &Progress,
+        exercises: &[&Exercise],
+        passed_over: &PassedOver,
+    ) -> Self {
         let mut states = Vec::new();
         for exercise in exercises {
-            if is_required_on(roadmap, progress, exercise) {
-                let steps = Step::of(exercise);
-                states.extend(steps.iter().map(|step| State::of(progress, exercise, step)));
+            if !is_required_on(roadmap, progress, exercise) {
+                continue;
+            }
+            for step in Step::of(exercise) {
+                let state = State::of(progress, exercise, &step);
+                states.push(passed_over.shown(progress, exercise, state));
             }
         }
         states.into_iter().collect()

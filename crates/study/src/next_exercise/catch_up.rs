@@ -1,41 +1,57 @@
-//! Lets a learner who is behind on a project continue from the starting code of a later block.
+//! Lets a learner who is behind on a project continue from the starting code of a later stage.
 
 use backlings_course::{Course, Exercise};
 use backlings_progress::Progress;
 
-use crate::inclusion::is_included;
+use crate::inclusion::{is_included, is_optional};
 use crate::note::Note;
-use crate::roadmap::entry_stages::{entry_stages, entry_stages_in};
-use crate::{Sequence, blocks, roadmap_order};
+use crate::roadmap::entry_stages::entry_stages_in;
+use crate::{Sequence, blocks, is_in_roadmap, roadmap_order};
 
-/// Returns the entry stage that the learner could skip ahead to from `current`: the next one in its
-/// own project, or another project's in the same block. At the start of a block, the latter wins.
+/// Returns whether `exercise` is a stage that the learner has yet to pass or get past.
+pub fn is_open_stage(progress: &Progress, exercise: &Exercise) -> bool {
+    let name = &exercise.name;
+    exercise.is_stage() && !progress.has_passed_own_tests(name) && !progress.is_bypassed(name)
+}
+
+/// Returns the stage whose starting code the learner could skip ahead to. From an open stage, that is the
+/// next one that builds on it. From anywhere else, it is a blocked entry stage in the same block.
 pub fn stage_ahead<'c>(
     course: &'c Course,
     progress: &Progress,
     current: &Exercise,
 ) -> Option<&'c Exercise> {
+    if is_open_stage(progress, current) {
+        return next_open_stage(course, progress, current);
+    }
+
     let block = block_of(course, progress, current)?;
-    let is_current = |exercise: &&Exercise| exercise.name == current.name;
-
-    let mut in_same_project = entry_stages(course, progress);
-    in_same_project.retain(|stage| course.earlier_stages(stage).iter().any(is_current));
-    let mut in_other_projects = entry_stages_in(progress, &block);
-    in_other_projects.retain(|stage| !current.is_stage() || stage.project() != current.project());
-
-    let starts_block = block.first().is_some_and(is_current);
-    let stages = if starts_block {
-        [in_other_projects, in_same_project]
-    } else {
-        [in_same_project, in_other_projects]
-    };
-
     let sequence = Sequence::of(course, progress);
-    stages.into_iter().flatten().find(|stage| {
+    entry_stages_in(progress, &block).into_iter().find(|stage| {
         let name = &stage.name;
-        let is_pending = sequence.contains(name) && !sequence.is_done(name);
+        let is_pending = sequence.contains(name) && !sequence.has_passed_own_tests(name);
         is_pending && sequence.blocked_by(name).is_some()
     })
+}
+
+/// Returns the first stage after `stage` that the learner is going to do. It never leads them off their
+/// roadmap.
+fn next_open_stage<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    stage: &Exercise,
+) -> Option<&'c Exercise> {
+    let mut later_stages = course.later_stages(stage);
+    later_stages.retain(|later| {
+        is_open_stage(progress, later)
+            && !progress.is_skipped(&later.name)
+            && !is_optional(progress, later)
+    });
+
+    let next = later_stages.first().copied()?;
+    let leaves_roadmap =
+        is_in_roadmap(course, progress, stage) && !is_in_roadmap(course, progress, next);
+    (!leaves_roadmap).then_some(next)
 }
 
 /// Returns the [`stage_ahead`] if the learner may be stuck. They aren't if they have skipped the stage
@@ -65,25 +81,20 @@ fn block_of<'c>(
     Some(block)
 }
 
-/// Returns the offer to skip ahead if `current` opens a block, unless it has an offer of its own.
+/// Returns the offer to skip ahead if `current` opens a block, unless it has an offer of its own,
+/// as every open stage does.
 pub(crate) fn behind_note(
     course: &Course,
     progress: &Progress,
     current: &Exercise,
 ) -> Option<Note> {
     let block = block_of(course, progress, current)?;
-    if block.first()?.name != current.name {
-        return None;
-    }
-
-    let sequence = Sequence::of(course, progress);
-    if sequence.blocked_by(&current.name).is_some() {
+    if block.first()?.name != current.name || is_open_stage(progress, current) {
         return None;
     }
 
     let stage = stage_to_suggest(course, progress, current)?.name.clone();
-    let is_in_block = block.iter().any(|exercise| exercise.name == stage);
-    is_in_block.then_some(Note::SkipAhead { stage })
+    Some(Note::SkipAhead { stage })
 }
 
 /// Notes that the project now has the starting code of `stage`. The earlier stages that the learner
@@ -134,9 +145,23 @@ fn update_bypassed(course: &Course, progress: &mut Progress, stage: &Exercise) {
         is_earlier &= other.name != stage.name;
         if !is_earlier {
             progress.bypassed.remove(&other.name);
-        } else if is_behind && !progress.is_done(&other.name) && !other.is_optional_stage() {
-            progress.bypassed.insert(other.name.clone());
+        } else if is_behind && !other.is_optional_stage() {
+            bypass(progress, other);
         }
+    }
+}
+
+/// Notes that the project now has the reference for `stage`, which the learner doesn't mean to work on.
+pub fn bypass_stages_through(course: &Course, progress: &mut Progress, stage: &Exercise) {
+    for covered in course.earlier_stages(stage).into_iter().chain([stage]) {
+        bypass(progress, covered);
+    }
+}
+
+/// A waiting stage is the learner's own work, so it keeps waiting, and passes along with a later one.
+fn bypass(progress: &mut Progress, stage: &Exercise) {
+    if !progress.has_passed_own_tests(&stage.name) {
+        progress.bypassed.insert(stage.name.clone());
     }
 }
 
@@ -148,6 +173,26 @@ fn is_pending(progress: &Progress, exercise: &Exercise) -> bool {
 mod tests {
     use super::*;
     use crate::fixture::course;
+    use crate::roadmap::entry_stages::entry_stages;
+
+    #[test]
+    fn an_open_stage_leads_to_the_next_one_on_the_roadmap() {
+        let course = course();
+        for (roadmap, stuck, expected) in [
+            ("junior", "conduit_feed", Some("conduit_transactions")),
+            ("junior", "conduit_limits", Some("conduit_testing")),
+            ("junior", "conduit_testing", None),
+            ("mid", "conduit_rollout", Some("conduit_gateway")),
+            ("mid", "conduit_ci", None),
+            ("junior", "conduit_ci", Some("conduit_payments")),
+        ] {
+            let mut progress = Progress::default();
+            progress.set_roadmap(roadmap);
+
+            let ahead = stage_ahead(course, &progress, course.exercise(stuck).unwrap());
+            assert_eq!(ahead.map(|it| it.name.as_str()), expected, "{stuck}");
+        }
+    }
 
     #[test]
     fn a_learner_who_is_stuck_meets_each_blocks_first_stage_and_can_go_on_from_there() {
@@ -156,10 +201,6 @@ mod tests {
         let mut entries = entry_stages(course, &progress);
         entries.retain(|it| it.project() == Some("conduit"));
         let (stuck, ahead) = (entries[0], entries[1]);
-        assert_eq!(
-            stage_ahead(course, &progress, stuck).unwrap().name,
-            ahead.name
-        );
 
         let sequence = Sequence::of(course, &progress);
         let next = |it: &&Exercise| course.exercise(&sequence.next(Some(&it.name))?.exercise);
@@ -170,7 +211,7 @@ mod tests {
         for entry in &entries[1..] {
             let opener = block_of(course, &progress, entry).unwrap()[0];
             let stage = entry.name.clone();
-            let offer = (opener.name != stage).then_some(Note::SkipAhead { stage });
+            let offer = (!opener.is_stage()).then_some(Note::SkipAhead { stage });
             assert_eq!(behind_note(course, &progress, opener), offer);
         }
 

@@ -7,9 +7,9 @@ use backlings_course::{Course, Exercise};
 use backlings_judge::unavailable;
 use backlings_progress::Progress;
 
-use crate::inclusion::{is_included, is_required};
+use crate::inclusion::{is_included, is_required, is_skipped};
 use crate::roadmap::entry_stages::entry_stages;
-use crate::{Completion, State, Step, counted_exercises, roadmap_exercises, today};
+use crate::{Completion, PassedOver, State, Step, counted_exercises, roadmap_exercises, today};
 
 /// The steps that a learner takes, in order. It is plain data, so reading it never accesses the
 /// course, the disk or the clock.
@@ -27,6 +27,10 @@ pub struct Sequence {
     entry_stages: HashSet<String>,
     /// The stages that the learner has skipped, although others build on them.
     skipped_stages: HashSet<String>,
+    /// The counted exercises that can't run, but that the learner hasn't come to yet.
+    unavailable_ahead: HashSet<String>,
+    /// The exercises that can't run, and that the learner has come to.
+    pub passed_over: PassedOver,
     /// The exercises that have passed, including those outside the sequence.
     pub done: HashSet<String>,
     /// The stages and tickets that have passed their own tests, and are waiting for the others.
@@ -65,7 +69,16 @@ impl Sequence {
         let included = exercises.iter().filter(|it| is_included(progress, it));
         let counted = counted.iter().filter(|it| is_required(progress, it));
 
+        let passed_over = PassedOver::among(progress, exercises);
+        let unavailable_ahead = exercises
+            .iter()
+            .filter(|it| is_skipped(progress, it) && !passed_over.shows_as_skipped(progress, it))
+            .map(|it| it.name.clone())
+            .collect();
+
         Self {
+            unavailable_ahead,
+            passed_over,
             counted: counted.copied().flat_map(Step::of).collect(),
             ..Self::from_steps(included.copied().map(Step::of))
         }
@@ -272,9 +285,10 @@ impl Sequence {
 
     pub fn completion(&self) -> Completion {
         let state = |step: &Step| {
+            let name = &step.exercise;
             if self.has_passed(step) {
                 State::Done
-            } else if self.contains(&step.exercise) {
+            } else if self.contains(name) || self.unavailable_ahead.contains(name) {
                 State::Pending
             } else {
                 State::Skipped

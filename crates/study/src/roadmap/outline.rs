@@ -9,7 +9,9 @@ use backlings_progress::Progress;
 
 use super::reading;
 use crate::inclusion::is_included;
-use crate::{Completion, State, Step, comes_first, is_optional, is_required, roadmap_order};
+use crate::{
+    Completion, PassedOver, State, Step, comes_first, is_optional, is_required, roadmap_order,
+};
 
 /// A stretch of a roadmap under one heading: a block of weeks, a topic, or a project that comes first.
 #[derive(Debug, Default)]
@@ -32,6 +34,8 @@ pub struct Entry<'c> {
     pub minutes: u32,
     pub week: Option<u32>,
     pub state: State,
+    /// The state on screen, where a lab that can't run is pending until the learner [comes to it](PassedOver).
+    pub shown_state: State,
     /// Whether it is a step that counts, rather than a chapter or a step of an optional exercise.
     pub counts: bool,
 }
@@ -147,7 +151,10 @@ impl<'c> Unit<'c> {
             .entries
             .iter()
             .filter(|it| week.is_none() || it.week == week);
-        entries.filter(|it| it.counts).map(|it| it.state).collect()
+        entries
+            .filter(|it| it.counts)
+            .map(|it| it.shown_state)
+            .collect()
     }
 
     /// Gives each week an equal share of the minutes. Skipped work keeps its share, so that skipping
@@ -189,6 +196,7 @@ impl<'c> Unit<'c> {
                 let is_skipped = neighbor.is_some_and(|it| progress.is_skipped(&it.name));
                 if entry.state == State::Pending && is_skipped {
                     entry.state = State::Skipped;
+                    entry.shown_state = State::Skipped;
                 }
             }
         }
@@ -225,7 +233,9 @@ const NO_LABEL: &str = "";
 
 /// Returns the units of the learner's roadmap, in the order in which they take them.
 pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
-    let needed_sections = roadmap_order(course, progress)
+    let order = roadmap_order(course, progress);
+    let passed_over = PassedOver::among(progress, &order);
+    let needed_sections = order
         .into_iter()
         .filter(|exercise| is_included(progress, exercise))
         .filter_map(|exercise| Some(&course.section_of(exercise)?.id))
@@ -234,6 +244,7 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
         course,
         progress,
         needed: needed_sections,
+        passed_over,
         units: Vec::new(),
         chapters: HashSet::new(),
     };
@@ -322,6 +333,7 @@ struct Builder<'c, 'p> {
     chapters: HashSet<&'c str>,
     /// The ids of the chapters that have an exercise for this learner.
     needed: HashSet<&'c String>,
+    passed_over: PassedOver,
 }
 
 impl<'c> Builder<'c, '_> {
@@ -391,10 +403,12 @@ impl<'c> Builder<'c, '_> {
         }
 
         for step in Step::of(exercise) {
+            let state = State::of(self.progress, exercise, &step);
             entries.push(Entry {
                 minutes: step.minutes,
                 week: None,
-                state: State::of(self.progress, exercise, &step),
+                state,
+                shown_state: self.passed_over.shown(self.progress, exercise, state),
                 counts: is_required(self.progress, exercise),
                 content: Content::Step(exercise, step),
             });
@@ -414,15 +428,17 @@ impl<'c> Builder<'c, '_> {
         let path = section.chapter_path(course.section(&section.id)?.0);
         let has_pass = |name: &String| progress.is_done(name) || progress.has_passed_parts(name);
         let is_read = progress.read.contains(&section.id) || section.exercises().any(has_pass);
+        let state = match (is_skipped, is_read) {
+            (true, _) => State::Skipped,
+            (false, true) => State::Done,
+            (false, false) => State::Pending,
+        };
         let entry = Entry {
             content: Content::Chapter(section),
             minutes: section.minutes,
             week: None,
-            state: match (is_skipped, is_read) {
-                (true, _) => State::Skipped,
-                (false, true) => State::Done,
-                (false, false) => State::Pending,
-            },
+            state,
+            shown_state: state,
             counts: false,
         };
         course.bundle().contains(&path).then_some(entry)

@@ -4,11 +4,12 @@ use std::io::{self, Write};
 use std::process::Command;
 use std::time::Instant;
 
+use backlings_base::logging::LogError;
 use backlings_base::supervise::own_executable;
 use backlings_progress::Progress;
-use backlings_study::Schedule;
 use backlings_study::agenda::{Agenda, MockChoice};
 use backlings_study::recap::Recap;
+use backlings_study::{Schedule, activity};
 use backlings_ui::{agenda, prompt};
 use backlings_workspace::{planning, rewind};
 
@@ -39,7 +40,8 @@ impl EffectRunner {
             return None;
         }
 
-        let recap = Recap::after_pass(self.course(), before, self.progress())?;
+        let activity = activity(self.course(), &self.store).log_error("reading the history")?;
+        let recap = Recap::after_pass(self.course(), before, self.progress(), &activity)?;
         recap.week?;
         Some(Event::WeekEnded(Box::new(recap)))
     }

@@ -33,13 +33,6 @@ pub(super) fn describe(list: &ExerciseList, exercise: &Exercise, progress: &Prog
         chapter = chapter_of(list.course(), exercise);
     }
 
-    // A missing server only skips the learner's own exercises.
-    let place = list.place(exercise);
-    let is_skipped = match place {
-        Some(_) => backlings_study::is_skipped(progress, exercise),
-        None => progress.is_skipped(&exercise.name),
-    };
-
     Item {
         name: exercise.name.clone(),
         title: exercise.title.clone(),
@@ -47,8 +40,8 @@ pub(super) fn describe(list: &ExerciseList, exercise: &Exercise, progress: &Prog
         topic: list.course().topic(exercise).title.clone(),
         concepts,
         chapter,
-        place,
-        is_skipped,
+        place: list.place(exercise),
+        is_skipped: progress.is_skipped(&exercise.name),
         other_language: backlings_study::other_language(progress, exercise),
         difficulty: exercise.difficulty,
         minutes: exercise.minutes,

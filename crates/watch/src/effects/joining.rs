@@ -1,11 +1,15 @@
 //! Gives the starting code to a learner who joins a project midway, or skips ahead in it, and applies
 //! a stage's patch.
 
-use anyhow::Context as _;
+use std::sync::Arc;
+
 use backlings_base::paths;
+use backlings_course::project::PROJECTS;
+use backlings_course::{Exercise, Language};
 use backlings_progress::OperationKind;
-use backlings_study::catch_up::stage_ahead;
-use backlings_study::note::{JoinReason, Note, StartingCode};
+use backlings_study::catch_up::{is_open_stage, stage_ahead};
+use backlings_study::note::{JoinReason, Note};
+use backlings_workspace::files::Saved;
 use backlings_workspace::projects::{MAP, ProjectCode};
 use backlings_workspace::reading::parts_with_solution;
 use backlings_workspace::setup;
@@ -22,58 +26,71 @@ impl EffectRunner {
         let workspace = &self.workspace;
         let progress = self.store.progress();
 
-        let take = |stage| ProjectCode::new(workspace, course, stage).take_command(progress);
-        let previous = course
-            .previous_stage(stage)
-            .filter(|it| !progress.has_passed_own_tests(&it.name));
-
         let project = ProjectCode::new(workspace, course, stage);
         CodeOffers {
             start: project.starting_code(progress),
             patch: project.patch_offer(progress),
             part_solutions: parts_with_solution(self.working_copy(item), progress),
-            take: project.smallest_take_command(progress),
-            take_previous: previous.and_then(take),
+            take_part: project.take_part_command(progress),
         }
     }
 
-    /// Installs the starting code and shows its map. Asks first if the project has any work in it,
-    /// which may have been saved since the offer was shown.
-    pub(super) fn join(&mut self, item: usize, is_confirmed: bool) -> Vec<Event> {
+    /// Installs the code that an item lacks, or else offers to skip ahead. Asks first if a project has any
+    /// work in it, which may have been saved since the offer was shown.
+    pub(super) fn join(&mut self, item: usize, is_confirmed: bool) -> anyhow::Result<Vec<Event>> {
         let Some(offer) = self.code_offers(item).start else {
-            return vec![self.offer_skip_ahead(item, is_confirmed)];
+            return Ok(vec![self.offer_skip_ahead(item, is_confirmed)]);
         };
         if offer.replaces_work && !is_confirmed {
-            return vec![Event::Ask(Question::Join)];
-        }
-        if matches!(offer.reason, JoinReason::Companion { .. }) {
-            return match self.take_companion(&offer) {
-                Ok(outcome) => {
-                    self.after_replacement(vec![Event::Replaced, Event::Outcome(outcome)])
-                }
-                Err(error) => vec![Event::warning(error)],
-            };
+            return Ok(vec![Event::Ask(Question::Join(offer))]);
         }
 
-        let course = self.exercise_list.course();
-        let stage = self.exercise_list.exercise(item);
+        let list = Arc::clone(&self.exercise_list);
+        let course = list.course();
+        let stage = list.exercise(item);
+        if let Some(companion) = course.companion_stage(stage) {
+            setup::install_version(&self.workspace, course, companion)?;
+        }
         let project = ProjectCode::new(&self.workspace, course, stage);
-        let reset = project.reset_to_language(offer.language, OperationKind::Join, &mut self.store);
-        let backup = match reset {
-            Ok(backup) => backup,
-            Err(error) => return vec![Event::warning(error)],
+        let saved = project.take_offer(&offer, &mut self.store)?;
+
+        if let JoinReason::Companion { project, .. } = &offer.reason {
+            let dir = paths::shown(format!("{PROJECTS}/{project}"));
+            let text = format!("{dir} now has the reference for {}.", offer.stage);
+            let outcome = Event::Outcome(Outcome::undoable(text));
+            return Ok(self.after_replacement(vec![Event::Replaced, outcome]));
+        }
+        Ok(self.after_joining(stage, offer.language, &saved))
+    }
+
+    /// Installs the starting code of a later stage, which needn't be among the listed exercises.
+    pub(super) fn skip_ahead(&mut self, name: &str) -> anyhow::Result<Vec<Event>> {
+        let list = Arc::clone(&self.exercise_list);
+        let course = list.course();
+        let Some(stage) = course.exercise(name) else {
+            return Ok(Vec::new());
         };
 
+        setup::install_version(&self.workspace, course, stage)?;
+        let project = ProjectCode::new(&self.workspace, course, stage);
+        let language = project.starting_language(self.store.progress());
+        let saved = project.reset_to_language(language, OperationKind::Join, &mut self.store)?;
+        Ok(self.after_joining(stage, language, &saved))
+    }
+
+    /// Reports that the project has a stage's starting code, and shows its map.
+    fn after_joining(&mut self, stage: &Exercise, language: Language, saved: &Saved) -> Vec<Event> {
         let dir = paths::shown(stage.code_dir());
-        let name = &stage.name;
-        let mut notice = Notice::good(format!("{dir} now has the starting code for {name}."));
-        if offer.replaces_work {
-            let exceptions = paragraph(&backup.moved_notes(&self.workspace));
-            notice = notice.press(Action::Undo, "to undo").and(&exceptions);
-        }
+        let exceptions = paragraph(&saved.moved_notes(&self.workspace));
+        let notice = Notice::good(format!(
+            "{dir} now has the starting code for {}.",
+            stage.name
+        ))
+        .press(Action::Undo, "to undo")
+        .and(&exceptions);
 
         let mut events = vec![Event::Replaced, Event::Notice(notice.clone())];
-        if let Ok(Some(text)) = course.nearest_map(stage, offer.language) {
+        if let Ok(Some(text)) = self.course().nearest_map(stage, language) {
             let map = Event::Show(Source::Map(text), format!("{dir}/{MAP}"));
             // Closing the map would dismiss the notice.
             events.extend([map, Event::DeferredNotice(notice)]);
@@ -81,29 +98,17 @@ impl EffectRunner {
         self.after_replacement(events)
     }
 
-    /// Replaces the other project that a stage's tests start with its reference.
-    fn take_companion(&mut self, offer: &StartingCode) -> anyhow::Result<Outcome> {
-        let course = self.exercise_list.course();
-        let name = &offer.stage;
-        let stage = course
-            .exercise(name)
-            .with_context(|| format!("the course has no stage {name}"))?;
-
-        setup::install_version(&self.workspace, course, stage)?;
-        ProjectCode::new(&self.workspace, course, stage)
-            .take_reference(offer.language, &mut self.store)?;
-
-        let dir = paths::shown(stage.code_dir());
-        Ok(Outcome::undoable(format!(
-            "{dir} now has the reference for {name}."
-        )))
-    }
-
-    /// Offers a later stage's starting code, for an item that has none.
+    /// Offers a later stage's starting code, for an item that lacks none. A stage that no other builds on
+    /// is skipped like any exercise.
     fn offer_skip_ahead(&self, item: usize, is_confirmed: bool) -> Event {
+        let progress = self.progress();
+        let exercise = self.exercise(item);
         let may_ask = !is_confirmed && self.mode.mock().is_none();
-        match stage_ahead(self.course(), self.progress(), self.exercise(item)) {
+        let can_skip = is_open_stage(progress, exercise) && !progress.is_skipped(&exercise.name);
+
+        match stage_ahead(self.course(), progress, exercise) {
             Some(stage) if may_ask => Event::Ask(Question::SkipAhead(stage.name.clone())),
+            None if may_ask && can_skip => Event::Ask(Question::SkipLastStage),
             _ => Event::Notice(Notice::info("There is no starting code to get here.")),
         }
     }

@@ -190,7 +190,8 @@ impl EffectRunner {
             Effect::PreviewReset(name) => events.extend(self.preview_reset(&name)),
             Effect::Reset(name, size) => return self.reset(&name, size),
             Effect::ToggleSkip(name) => return self.toggle_skip(name),
-            Effect::Join { item, is_confirmed } => events = self.join(item, is_confirmed),
+            Effect::Join { item, is_confirmed } => return self.join(item, is_confirmed),
+            Effect::SkipAhead(stage) => return self.skip_ahead(&stage),
             Effect::ApplyPatch(item) => events = self.apply_patch(item),
             Effect::Undo { is_confirmed } => return self.undo(is_confirmed),
             // The event loop handles these, because they affect the screen.

@@ -417,6 +417,8 @@ pub enum Effect {
     ToggleSkip(String),
     /// Installs a stage's starting code.
     Join { item: usize, is_confirmed: bool },
+    /// Installs the starting code of this later stage.
+    SkipAhead(String),
     /// Undo the last operation.
     Undo { is_confirmed: bool },
     /// Load the agenda.

@@ -145,12 +145,13 @@ impl Session {
             Question::Leave => vec![Effect::Quit(End::InterviewOver)],
             Question::UnlockHints => self.unlock_hints(),
             Question::ShowSolution => self.reveal_solution(),
-            Question::Join => vec![Effect::Join {
+            Question::Join(_) => vec![Effect::Join {
                 item: self.current.item,
                 is_confirmed: true,
             }],
             Question::CopyEdit(_) => vec![Effect::CopyEdit(self.current.item)],
-            Question::SkipAhead(stage) => self.skip_ahead(stage),
+            Question::SkipAhead(stage) => vec![Effect::SkipAhead(stage.clone())],
+            Question::SkipLastStage => self.toggle_skip(self.item().name.clone()),
         }
     }
 
@@ -158,12 +159,13 @@ impl Session {
     fn decline(&mut self, question: &Question) {
         let text = match question {
             Question::Undo { .. }
-            | Question::Join
+            | Question::Join(_)
             | Question::SkipAhead(_)
             | Question::CopyEdit(_) => "Nothing was replaced.",
             Question::Review(_) => "Review canceled.",
             Question::Reset(_)
             | Question::MoveOn
+            | Question::SkipLastStage
             | Question::Mock(_)
             | Question::Leave
             | Question::UnlockHints
@@ -244,7 +246,8 @@ impl Session {
             Action::RealCheck => self.items[self.shown_item()].has_real_tool,
             Action::GoTo => self.destination().is_some(),
             Action::Join => {
-                offers.start.is_some()
+                self.is_at_open_stage()
+                    || offers.start.is_some()
                     || offers.patch.as_ref().is_some_and(|patch| patch.applies)
                     || agenda.is_some_and(|it| it.stage_ahead().is_some())
             }

@@ -26,7 +26,7 @@ impl<'a> Searchable<'a> {
     fn status(&self, item: &Item) -> &'static str {
         if self.sequence.is_done(&item.name) {
             "done"
-        } else if item.is_skipped {
+        } else if item.is_skipped || self.sequence.passed_over.contains(&item.name) {
             "skipped"
         } else if self.started(item).is_some() {
             "started"

@@ -126,11 +126,13 @@ pub enum Question {
     /// Reset the current exercise.
     Reset(ResetPreview),
     /// Switch from the learner's project to a stage's starting code.
-    Join,
+    Join(backlings_study::note::StartingCode),
     /// Copy the edit that the note describes from the clone.
     CopyEdit(backlings_study::note::Note),
     /// Take this later stage's starting code.
     SkipAhead(String),
+    /// Skip a stage that no other builds on.
+    SkipLastStage,
     /// Undo an operation, although it is old or work has followed it.
     Undo { text: String },
     /// Leave an exercise that hasn't passed, either for later or by skipping it.

@@ -35,8 +35,8 @@ impl Session {
         };
 
         let mut notice = Notice::info(text).press(Action::Hint, "for a hint");
-        if part.is_none() {
-            notice = notice.and(self.take_advice().trim_start());
+        if self.offers_to_skip_stage() {
+            notice = notice.press(Action::Join, "to skip the stage");
         }
         self.notice = Some(notice);
         Vec::new()
@@ -78,7 +78,7 @@ impl Session {
     }
 
     fn take_advice(&self) -> String {
-        match &self.current.details.code_offers.take {
+        match &self.current.details.code_offers.take_part {
             Some(command) => format!(" To continue from its code, run `{command}`."),
             None => String::new(),
         }

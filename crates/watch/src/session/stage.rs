@@ -36,10 +36,8 @@ pub struct CodeOffers {
     pub patch: Option<PatchOffer>,
     /// The numbers of the parts that have a solution of their own.
     pub part_solutions: BTreeSet<usize>,
-    /// The command that takes this stage's reference, or that of its current part.
-    pub take: Option<String>,
-    /// The command that takes the previous stage's reference, while that stage is pending.
-    pub take_previous: Option<String>,
+    /// The command that takes the reference's commit for the current part.
+    pub take_part: Option<String>,
 }
 
 impl Session {
@@ -54,15 +52,18 @@ impl Session {
         }
     }
 
-    /// Takes a later stage's starting code, without passing over the other exercises before it.
-    pub(super) fn skip_ahead(&self, stage: &str) -> Vec<Effect> {
-        match self.find(stage) {
-            Some(item) => vec![Effect::Join {
-                item,
-                is_confirmed: true,
-            }],
-            None => Vec::new(),
-        }
+    /// Returns whether the current exercise is a stage that the learner has yet to pass or get past.
+    pub(crate) fn is_at_open_stage(&self) -> bool {
+        let item = self.item();
+        let is_own_stage = item.stage().is_some_and(|stage| !stage.is_bypassed);
+        is_own_stage && !self.sequence.has_passed_own_tests(&item.name)
+    }
+
+    /// Returns whether the key for starting code would skip the current stage.
+    pub(crate) fn offers_to_skip_stage(&self) -> bool {
+        let offers = &self.current.details.code_offers;
+        let has_patch = offers.patch.as_ref().is_some_and(|patch| patch.applies);
+        self.is_at_open_stage() && offers.start.is_none() && !has_patch
     }
 
     /// Marks the stages that have passed as the regression tests of `item` as done.

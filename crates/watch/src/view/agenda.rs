@@ -170,7 +170,7 @@ fn entries(session: &Session, agenda: &Agenda) -> [Entry; 7] {
 }
 
 fn skip_ahead(session: &Session, agenda: &Agenda) -> Option<String> {
-    if session.current.details.code_offers.start.is_some() {
+    if session.is_at_open_stage() && !session.offers_to_skip_stage() {
         return None;
     }
     let stage = agenda.stage_ahead()?;

@@ -7,7 +7,7 @@ use backlings_course::incident::RUNBOOK;
 use backlings_course::project::PROJECTS;
 use backlings_course::standard_names;
 use backlings_judge::{JudgeStep, Verdict};
-use backlings_study::note::{JoinReason, Note};
+use backlings_study::note::{JoinReason, Note, StartingCode};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
@@ -157,13 +157,18 @@ fn notice_lines(session: &Session, rows: usize) -> Vec<String> {
 fn question_text(session: &Session, question: &Question) -> String {
     match question {
         Question::Reset(preview) => reset_question(preview),
-        Question::Join => join_question(session),
+        Question::Join(offer) => join_question(session, offer),
         Question::MoveOn => format!(
             "You haven't passed {} yet. Leave it for later, or skip it? A skip doesn't count as a \
              pass, and u undoes it. (n/s)",
             session.item().name
         ),
         Question::SkipAhead(stage) => skip_ahead_question(session, stage),
+        Question::SkipLastStage => format!(
+            "No stage that you have left builds on {}. Skip it? Your code stays as it is, and u \
+             undoes the skip. (y/n)",
+            session.item().name
+        ),
         Question::CopyEdit(note) => Notice::note(note).text,
         Question::Leave => {
             "End the interview now? Unsolved problems won't count. You can also quit and \
@@ -193,22 +198,16 @@ fn question_text(session: &Session, question: &Question) -> String {
     }
 }
 
-/// Asks whether to take a later stage's starting code, and says where that leads.
+/// Asks whether to take a later stage's starting code.
 fn skip_ahead_question(session: &Session, stage: &str) -> String {
-    let target = session.items.iter().find(|item| item.name == stage);
-    let skips_current = target
-        .and_then(|item| item.stage())
-        .is_some_and(|stage| stage.earlier.contains(&session.item().name));
-    let consequence = if skips_current {
-        " That skips this stage too, and you continue with your roadmap's next exercise, which may be \
-         outside this project."
+    let action = if session.is_at_open_stage() {
+        format!("Skip {}, and get", session.item().name)
     } else {
-        ""
+        "Skip ahead, and get".into()
     };
-
     format!(
-        "Switch the project to the starting code for {stage}?{consequence} The stages that you skip \
-         won't count as passed. Your code will be saved, and u undoes the switch. (y/n)"
+        "{action} the starting code for {stage}? The stages that you skip won't count as passed. \
+         Your code will be saved, and u undoes the switch. (y/n)"
     )
 }
 
@@ -222,23 +221,29 @@ fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
 
 fn not_started(session: &Session, rows: usize) -> Vec<String> {
     let mut offers = Vec::new();
-    offers.extend(starting_code_offer(session).or_else(|| previous_stage_warning(session)));
+    offers.extend(starting_code_offer(session).or_else(|| previous_stage_reminder(session)));
     offers.extend(patch_offer(session));
     task::opening(session, &offers, rows)
 }
 
-fn join_question(session: &Session) -> String {
-    let offer = session.current.details.code_offers.start.as_ref();
-    let (dir, code) = match offer.map(|it| &it.reason) {
-        Some(JoinReason::Companion { project, .. }) => {
-            (format!("{PROJECTS}/{project}"), "reference")
-        }
-        _ => (session.item().path.clone(), "starting code"),
+fn join_question(session: &Session, offer: &StartingCode) -> String {
+    let project_dir = |project: &str| paths::shown(format!("{PROJECTS}/{project}"));
+    let own_dir = paths::shown(&session.item().path);
+
+    let question = match (&offer.reason, &offer.with_companion) {
+        (JoinReason::Companion { project, .. }, _) => format!(
+            "{} has your own code. Switch to the reference?",
+            project_dir(project)
+        ),
+        (_, Some(project)) => format!(
+            "Switch both {own_dir} and {} to the course's code?",
+            project_dir(project)
+        ),
+        (_, None) => format!("{own_dir} has your own code. Switch to the starting code?"),
     };
     format!(
-        "{} has your own code. Switch to the {code}? The stages that you skip won't count as \
-         passed. Your code will be saved, and u undoes the switch. (y/n)",
-        paths::shown(dir)
+        "{question} The stages that you skip won't count as passed. Your code will be saved, and u \
+         undoes the switch. (y/n)"
     )
 }
 
@@ -264,27 +269,15 @@ fn broken_part_remark(session: &Session) -> Option<Notice> {
     Some(Notice::info(format!("You are at part {current}.")).press(Action::Everything, &purpose))
 }
 
-fn builds_on(previous: &str) -> String {
-    format!("This stage builds on {previous}. Pass that first.")
-}
-
-/// Like [`previous_stage_warning`], but short enough to stay above a failure, which it may explain.
+/// Says which stage blocks the current one. It is short enough to stay above a failure, which it may explain.
 fn previous_stage_reminder(session: &Session) -> Option<Notice> {
     let previous = session.sequence.blocked_by(&session.item().name)?;
-    Some(Notice::warn(builds_on(previous)))
-}
+    let reminder = Notice::warn(format!("This stage builds on {previous}."));
 
-/// Returns a warning if the current item is a stage whose predecessor is pending.
-fn previous_stage_warning(session: &Session) -> Option<Notice> {
-    let previous = session.sequence.blocked_by(&session.item().name)?;
-    let mut warning = builds_on(previous);
-    if let Some(command) = &session.current.details.code_offers.take_previous {
-        warning += &format!(
-            " If you're stuck, `{command}` gives you code that passes it, and \
-             `backlings run {previous}` records the pass."
-        );
-    }
-    Some(Notice::warn(warning))
+    Some(match session.current.details.code_offers.start {
+        Some(_) => reminder.press(Action::Join, "to get the starting code"),
+        None => reminder.and("Pass that first."),
+    })
 }
 
 /// Renders the instructions for an incident that hasn't been started, above its failing tests.
@@ -403,9 +396,9 @@ fn remark(session: &Session, rows: usize) -> Option<Notice> {
 
     stage_check::remark(session)
         .filter(fits)
-        .or_else(|| starting_code_offer(session))
-        .or_else(|| previous_stage_warning(session).filter(fits))
+        .or_else(|| starting_code_offer(session).filter(fits))
         .or_else(|| previous_stage_reminder(session))
+        .or_else(|| starting_code_offer(session))
         .or_else(|| broken_part_remark(session))
 }
 

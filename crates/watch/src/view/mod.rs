@@ -205,7 +205,8 @@ fn prompt_keys(session: &Session) -> Option<Vec<(&'static str, &'static str)>> {
         Question::Review(..) => "review",
         Question::Mock(_) => "start",
         Question::CopyEdit(_) => "copy",
-        Question::Join | Question::SkipAhead(_) => "switch",
+        Question::Join(_) | Question::SkipAhead(_) => "switch",
+        Question::SkipLastStage => "skip",
     };
     Some(vec![("y", yes_label), ("any other key", "cancel")])
 }

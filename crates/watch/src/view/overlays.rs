@@ -283,7 +283,7 @@ fn list_line(session: &Session, index: usize, is_selected: bool, name_width: usi
 
     let (mark, status) = if session.is_done(item) {
         (Mark::Passed, done_status(session, &item.name))
-    } else if item.is_skipped {
+    } else if item.is_skipped || session.sequence.passed_over.contains(&item.name) {
         (Mark::Skipped, "skipped".into())
     } else if let Some(started) = session.searchable().started(item) {
         (Mark::Started, started.state())

@@ -147,6 +147,9 @@ fn next_up(session: &Session, pass: &Pass) -> Vec<String> {
                 session.items[pass.item].noun()
             )
         }
+        None if session.sequence.completion().skipped > 0 => {
+            "Only the exercises that you skipped are left.".into()
+        }
         None => "All exercises are done.".into(),
     };
 

@@ -1,7 +1,8 @@
 //! Renders the welcome after a break, and the end of a week or of the roadmap.
 
 use backlings_base::text;
-use backlings_study::agenda::Focus;
+use backlings_study::agenda::{Agenda, Focus};
+use backlings_study::recap::Recap;
 use backlings_ui::layout::{Layout, Priority};
 use backlings_ui::{Tone, agenda as words, markdown, output, recap};
 
@@ -28,17 +29,31 @@ pub(super) fn screen(session: &Session, rows: usize) -> Option<Vec<String>> {
             layout
         }
         (None, Focus::Finished { recap, .. }) if session.finished && session.passed.is_none() => {
-            let mut layout = recap::layout(recap, agenda, width, style);
-            layout.gap();
-            layout.add(
-                Priority::Medium,
-                markdown::lines(&session.farewell, width, style),
-            );
-            layout
+            ending(session, recap, agenda, width)
         }
         (None, _) => return None,
     };
     Some(layout.fit(rows))
+}
+
+/// Lays out the end of the roadmap. The course only congratulates a learner who has skipped nothing.
+fn ending(session: &Session, recap: &Recap, agenda: &Agenda, width: usize) -> Layout {
+    let mut layout = recap::layout(recap, agenda, width, &session.style);
+    if recap.steps.skipped == 0 {
+        let farewell = markdown::lines(&session.farewell, width, &session.style);
+        layout.gap();
+        layout.add(Priority::Medium, farewell);
+    }
+    layout
+}
+
+/// Renders the end of the roadmap for `watch --plain`, if the learner has come to it.
+pub(super) fn ending_transcript(session: &Session) -> Option<Vec<String>> {
+    let agenda = session.agenda.as_ref()?;
+    let Focus::Finished { recap, .. } = &agenda.focus else {
+        return None;
+    };
+    Some(ending(session, recap, agenda, output::page()).fit(usize::MAX))
 }
 
 /// Renders the summary for `watch --plain`, which has commands instead of keys.

@@ -88,7 +88,8 @@ impl Transcript {
         lines.extend(notice(session));
 
         if session.finished && !self.is_finished {
-            lines.extend(prose(&session.farewell, session));
+            let ending = super::summary::ending_transcript(session);
+            lines.extend(ending.unwrap_or_else(|| prose(&session.farewell, session)));
         }
         self.is_finished = session.finished;
         lines

@@ -17,7 +17,7 @@ use super::old_answer::{give_up_review, is_old_answer};
 use super::revisions::keep_revision;
 use super::waiting::is_finished_code;
 use crate::interviews::Mocks;
-use crate::projects::{self, ProjectCode, has_later_reference};
+use crate::projects::{self, ProjectCode, has_later_reference, has_unedited_reference};
 use crate::setup::CargoPackages;
 use crate::{WorkingCopy, answers, feedback, files, git, reading};
 
@@ -204,9 +204,7 @@ fn store_verdict(
         return record_failure(copy, verdict, &code, store);
     }
 
-    if !store.progress().is_done(name) {
-        record_later_reference(copy, store)?;
-    }
+    record_later_reference(copy, store)?;
 
     // The stages after a waiting one began when its own tests passed.
     let begins_next_stage = verdict.is_provisional() || !store.progress().is_waiting(name);
@@ -223,16 +221,18 @@ fn store_verdict(
     record_pass(copy, verdict, sources, &code, store)
 }
 
-/// If a stage's code came with the reference for a later one, records that its solution was seen and
-/// returns true. The statistics only know whether the learner took the stage's own reference.
-fn record_later_reference(copy: WorkingCopy<'_>, store: &mut Store) -> Result<bool, StateError> {
-    if !has_later_reference(copy, store)? {
-        return Ok(false);
+/// If a stage is about to pass its own tests with the course's code for a later one, records that its
+/// solution was seen. The statistics only know whether the learner took the stage's own reference.
+fn record_later_reference(copy: WorkingCopy<'_>, store: &mut Store) -> Result<(), StateError> {
+    let name = &copy.exercise.name;
+    if store.progress().has_passed_own_tests(name) {
+        return Ok(());
     }
 
-    let name = &copy.exercise.name;
-    store.record(&Entry::event(Timestamp::now(), name, Event::Solution))?;
-    Ok(true)
+    if has_later_reference(copy, store)? || has_unedited_reference(copy) {
+        store.record(&Entry::event(Timestamp::now(), name, Event::Solution))?;
+    }
+    Ok(())
 }
 
 /// Makes a stage or a ticket wait for its check, and advances to the next exercise. Returns a warning if
@@ -275,12 +275,12 @@ fn record_own_parts(
     Ok(())
 }
 
-/// Completes an earlier stage whose tests have passed as regression tests. One that was waiting is the
-/// learner's own work, unless the reference has replaced it. Its pass then counts for the statistics and
-/// for `export` like any other.
+/// Completes an earlier stage whose tests have passed as regression tests. The pass of one that was
+/// waiting counts for the statistics and for `export` like any other, even if the reference has replaced it.
 fn credit(copy: WorkingCopy<'_>, hash: &str, store: &mut Store) -> Result<(), StateError> {
     let stage = copy.exercise;
-    if record_later_reference(copy, store)? || !store.progress().is_waiting(&stage.name) {
+    if !store.progress().is_waiting(&stage.name) {
+        record_later_reference(copy, store)?;
         return store.credit(&stage.name, hash, Timestamp::now());
     }
 
@@ -345,6 +345,7 @@ fn record_failure(
     // A command runs the own tests of a stage or a ticket and its check at once.
     let stage = copy.exercise;
     if verdict.passed_own_tests && !store.progress().is_done(&stage.name) {
+        record_later_reference(copy, store)?;
         record_own_parts(stage, &hash, code, store)?;
         store.record(&Entry::event(
             Timestamp::now(),

@@ -128,7 +128,7 @@ fn list_item(entry: &Entry<'_>, unfinished: &[Unfinished]) -> String {
             describe_step(exercise) + started_mark(entry, step, unfinished)
         }
     };
-    task(&description, entry.state, entry.minutes)
+    task(&description, entry.shown_state, entry.minutes)
 }
 
 fn are_parts_of_one_exercise(one: &Entry<'_>, next: &Entry<'_>) -> bool {
@@ -168,7 +168,7 @@ fn part_items(
     };
     let description = format!("{}, {parts}", describe_step(exercise));
     let minutes = entries.iter().map(|entry| entry.minutes).sum();
-    let mut text = task(&description, last_entry.state, minutes);
+    let mut text = task(&description, last_entry.shown_state, minutes);
 
     let is_started = unfinished
         .iter()
@@ -179,7 +179,11 @@ fn part_items(
             let title = describe_part(exercise, part);
             let mark = started_mark(entry, step, unfinished);
             let description = format!("Part {}: {title}{mark}", part.number);
-            let _ = write!(text, "  {}", task(&description, entry.state, entry.minutes));
+            let _ = write!(
+                text,
+                "  {}",
+                task(&description, entry.shown_state, entry.minutes)
+            );
         }
     }
     Some(text)

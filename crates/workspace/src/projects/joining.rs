@@ -2,13 +2,16 @@
 
 use backlings_course::{Course, CourseError, Exercise, File, Language};
 use backlings_judge::ProjectTree;
-use backlings_progress::Progress;
+use backlings_progress::{Operation, OperationKind, Progress, Store};
 use backlings_study::Sequence;
+use backlings_study::catch_up::{bypass_stages_through, is_open_stage, stage_ahead};
 use backlings_study::note::{CatchUp, JoinReason, StartingCode};
 
+use super::error::ResetError;
 use super::provenance::MAP;
 use super::starts::StartsDir;
 use super::{ProjectCode, project_language};
+use crate::files::Saved;
 
 impl ProjectCode<'_> {
     /// Returns the language of the reference to use for a stage: that of the learner's project, or
@@ -38,38 +41,88 @@ impl ProjectCode<'_> {
         project.default_language()
     }
 
-    /// Returns the command that continues from a stage's reference, unless that is only in
-    /// languages that the learner doesn't accept.
-    pub fn take_command(&self, progress: &Progress) -> Option<String> {
-        let stage = self.stage;
-        if stage.stage()?.optional && self.is_past(progress) {
-            return None;
-        }
-
-        let command = format!("backlings solution {} --spoil --take", stage.name);
-        let language = self.reference_language(progress);
-        if project_language(self.workspace, stage) == Some(language) {
-            return Some(command);
-        }
-        if !progress.languages.accepts(language) {
-            return None;
-        }
-
-        Some(format!("{command} --language {}", language.name()))
+    /// Returns the language of the course's code that the stage starts from.
+    pub fn starting_language(&self, progress: &Progress) -> Language {
+        let previous = self.course.previous_stage(self.stage).unwrap_or(self.stage);
+        ProjectCode::new(self.workspace, self.course, previous).reference_language(progress)
     }
 
-    /// Returns the offer for a learner who lacks code that the stage needs: first in its own project,
-    /// and then in its companion's.
+    /// Returns the command that gets past an open stage without testing anything.
+    pub fn skip_command(&self, progress: &Progress) -> Option<String> {
+        let stage = self.stage;
+        if !is_open_stage(progress, stage) {
+            return None;
+        }
+        let Some(next) = stage_ahead(self.course, progress, stage) else {
+            return Some(format!("backlings skip {}", stage.name));
+        };
+
+        let next_code = ProjectCode::new(self.workspace, self.course, next);
+        let language = next_code.starting_language(progress).name();
+        Some(format!(
+            "backlings reset {} --language {language}",
+            next.name
+        ))
+    }
+
+    /// Returns the offer for a learner who lacks code that the stage needs, in its own project, in its
+    /// companion's or in both.
     pub fn starting_code(&self, progress: &Progress) -> Option<StartingCode> {
-        self.own_starting_code(progress)
-            .or_else(|| self.companion_code(progress))
+        let companion = self.companion_code(progress);
+        let Some(mut offer) = self.own_starting_code(progress) else {
+            return companion;
+        };
+
+        if let Some(companion) = companion
+            && let JoinReason::Companion { project, .. } = companion.reason
+        {
+            offer.replaces_work |= companion.replaces_work;
+            offer.with_companion = Some(project);
+        }
+        Some(offer)
+    }
+
+    /// Installs everything that [`Self::starting_code`] has offered, so that one `undo` reverses it.
+    ///
+    /// # Errors
+    /// See [`Self::take_reference`].
+    pub fn take_offer(&self, offer: &StartingCode, store: &mut Store) -> Result<Saved, ResetError> {
+        if matches!(offer.reason, JoinReason::Companion { .. }) {
+            return self.take_companion(store);
+        }
+
+        let operation = Operation::new(OperationKind::Join, &[&self.stage.name]);
+        store.in_operation(operation, |store| {
+            let mut saved = self.reset_to_language(offer.language, OperationKind::Join, store)?;
+            if offer.with_companion.is_some() {
+                saved.remarks.extend(self.take_companion(store)?.remarks);
+            }
+            Ok(saved)
+        })
+    }
+
+    /// Replaces the companion with its reference. The stages that this covers are bypassed.
+    fn take_companion(&self, store: &mut Store) -> Result<Saved, ResetError> {
+        let course = self.course;
+        let Some(stage) = course.companion_stage(self.stage) else {
+            return Ok(Saved::default());
+        };
+        let companion = ProjectCode::new(self.workspace, course, stage);
+        let language = companion.reference_language(store.progress());
+
+        let operation = Operation::new(OperationKind::Take, &[&stage.name]);
+        store.in_operation(operation, |store| {
+            let saved = companion.take_reference(language, store)?;
+            store.update(|progress| bypass_stages_through(course, progress, stage))?;
+            Ok(saved)
+        })
     }
 
     /// Offers the reference of the stage's companion, unless the learner has passed or taken it.
     fn companion_code(&self, progress: &Progress) -> Option<StartingCode> {
         let course = self.course;
         let stage = course.companion_stage(self.stage)?;
-        if progress.has_passed_own_tests(&stage.name) {
+        if !is_open_stage(progress, stage) {
             return None;
         }
 
@@ -90,38 +143,31 @@ impl ProjectCode<'_> {
                 project: stage.project()?.into(),
                 resume_at: stages[resume_at].name.clone(),
             },
+            with_companion: None,
         })
     }
 
-    /// Offers the code that the stage builds on, unless the learner has it, or their roadmap expects
-    /// them to write it in the same block.
+    /// Offers the code that the stage builds on, unless the learner has it.
     fn own_starting_code(&self, progress: &Progress) -> Option<StartingCode> {
         let workspace = self.workspace;
         let course = self.course;
         let stage = self.stage;
 
         let previous = course.previous_stage(stage)?;
-        if self.has_code_of(previous, progress) {
+        if !self.lacks_code_of(previous, progress) {
             return None;
         }
 
-        let language = ProjectCode::new(workspace, course, previous).reference_language(progress);
-        let is_expected_to_write_it =
-            Sequence::of_roadmap(course, progress).is_postponed(&stage.name);
-        if is_expected_to_write_it && course.map_path(stage, language).is_none() {
-            return None;
-        }
-
+        let language = self.starting_language(progress);
         let earlier_stages = course.earlier_stages(stage);
         let replaces_work =
             !ProjectCode::new(workspace, course, earlier_stages[0]).has_only_starter();
         let reason = if replaces_work {
+            let resume_at = self.stage_to_resume(&earlier_stages, progress)?;
+            let is_open = |earlier: &&&Exercise| !progress.has_passed_own_tests(&earlier.name);
             JoinReason::NotPassed {
-                previous: previous.name.clone(),
-                catch_up: catch_up(
-                    &earlier_stages,
-                    self.stage_to_resume(&earlier_stages, progress)?,
-                ),
+                previous: earlier_stages.iter().rfind(is_open)?.name.clone(),
+                catch_up: catch_up(&earlier_stages, resume_at),
             }
         } else {
             self.reason_to_replace_starter(&earlier_stages, language)?
@@ -132,21 +178,24 @@ impl ProjectCode<'_> {
             language,
             replaces_work,
             reason,
+            with_companion: None,
         })
     }
 
-    /// Returns whether the learner has passed the `previous` stage, or gotten past it in another way.
-    fn has_code_of(&self, previous: &Exercise, progress: &Progress) -> bool {
+    /// Returns whether an open stage is blocked, or has never had the code of the `previous` one.
+    fn lacks_code_of(&self, previous: &Exercise, progress: &Progress) -> bool {
         let stage = self.stage;
         let starts = StartsDir::of(self.workspace);
+
         let later_stages = super::side_stage::numbered_stages_after(self.course, stage);
         let has_joined_later =
             stage.is_side_stage() && later_stages.iter().any(|it| starts.has_begun(it));
+        let has_had_code =
+            progress.is_done(&previous.name) || starts.has_begun(stage) || has_joined_later;
 
-        progress.is_done(&previous.name)
-            || starts.has_begun(stage)
-            || has_joined_later
-            || progress.is_bypassed(&stage.name)
+        let sequence = Sequence::of_roadmap(self.course, progress);
+        let is_blocked = sequence.blocked_by(&stage.name).is_some();
+        is_open_stage(progress, stage) && (is_blocked || !has_had_code)
     }
 
     /// Returns the index of the latest pending stage that has begun, or else of the first pending one.

@@ -4,7 +4,6 @@
 mod build_script;
 mod bypass;
 mod changes;
-mod entry;
 mod error;
 mod files_to_edit;
 mod ignored;
@@ -42,7 +41,6 @@ use crate::{Context, WorkingCopy, Workspace};
 
 pub use build_script::{OutdatedScript, outdated_scripts};
 pub use bypass::recover_bypassed_stages;
-pub use entry::{ProjectEntry, project_entry_after};
 pub use files_to_edit::FilesToEdit;
 pub use provenance::{MAP, code_hash};
 pub use replace::recover_projects;
@@ -52,7 +50,7 @@ pub use ticket::{TicketRepository, exercise_to_open, sources_without_opening};
 pub(crate) use changes::Current;
 pub(crate) use error::ResetError;
 pub(crate) use notes::{Notes, is_note, split_notes};
-pub(crate) use provenance::{Provided, has_later_reference};
+pub(crate) use provenance::{Provided, has_later_reference, has_unedited_reference};
 pub(crate) use replace::Replacement;
 pub(crate) use snapshot::{left_behind_remark, load_to_restore, load_tree, snapshot_contents};
 pub(crate) use starter::{Starter, is_left_out};
@@ -250,12 +248,13 @@ impl<'a> ProjectCode<'a> {
         let mut starts = self.abandoned_starts(store.progress());
         starts.push((stage, code.clone()));
 
-        // The course's code replaces that of the earlier stages too, so those that wait are bypassed.
-        store.update(|progress| {
-            for earlier in course.earlier_stages(stage) {
-                progress.stop_waiting(&earlier.name);
-            }
-        })?;
+        // The numbered stage after a side stage builds on the same code.
+        if stage.is_side_stage()
+            && let Some(&next) = side_stage::numbered_stages_after(course, stage).first()
+            && !StartsDir::of(self.workspace).has_begun(next)
+        {
+            starts.push((next, code.clone()));
+        }
 
         let mut new = Replacement::new(code, starts, "reset");
         new.joins_at = Some(stage);

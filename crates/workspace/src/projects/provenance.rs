@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use backlings_base::encoding::decode_lossy;
+use backlings_base::logging::LogError;
 use backlings_course::project::export::{FORMER_HASHES, README, readme_hashes, text_hash};
 use backlings_course::{ContentHash, Course, CourseError, Exercise, File};
 use backlings_judge::formatting::without_indirect_modules;
@@ -11,6 +12,8 @@ use backlings_progress::{Entry, Event, OperationKind, StateError, Store};
 use backlings_study::current_names;
 use jiff::Timestamp;
 
+use super::starts::StartsDir;
+use super::{is_note, project_files};
 use crate::WorkingCopy;
 
 /// The file in a project that says where things are in its starting code.
@@ -41,6 +44,14 @@ impl Provided {
     /// Returns whether a [`code_hash`] is that of a reference.
     pub(crate) fn has_code(&self, hash: &str) -> bool {
         self.0.contains(hash)
+    }
+
+    /// Returns whether `files` are a reference without any edit. A take keeps the learner's notes.
+    pub(crate) fn is_reference(&self, files: &[File]) -> bool {
+        let mut without_notes = files.to_vec();
+        without_notes.retain(|file| !is_note(&file.name));
+
+        self.has_code(&code_hash(files)) || self.has_code(&code_hash(&without_notes))
     }
 }
 
@@ -106,6 +117,20 @@ pub(crate) fn has_later_reference(
         }
     }
     Ok(false)
+}
+
+/// Returns whether the project is a later stage's starting code from the course, without any edit. The
+/// learner can test a stage with that once they have stopped skipping it.
+pub(crate) fn has_unedited_reference(copy: WorkingCopy<'_>) -> bool {
+    let starts = StartsDir::of(copy.workspace);
+    let later_stages = copy.course.later_stages(copy.exercise);
+    if !later_stages.iter().any(|later| starts.has_begun(later)) {
+        return false;
+    }
+
+    let files = project_files(copy.workspace, copy.exercise).unwrap_or_default();
+    let provided = Provided::load(copy.course, copy.exercise).log_error("loading the references");
+    provided.is_some_and(|provided| provided.is_reference(&files))
 }
 
 /// A required side stage's reference only adds files, and resetting any side stage leaves the code alone.

@@ -4,24 +4,27 @@ use backlings_course::Language;
 use backlings_judge::ProjectTree;
 use backlings_progress::{Operation, OperationKind, PartNumber, Progress, Store};
 
-use super::ProjectCode;
 use super::error::ResetError;
 use super::joining::{add_map, reference_start};
 use super::provenance::code_hash;
 use super::replace::Replacement;
 use super::starts::StartsDir;
+use super::{ProjectCode, project_language};
 use crate::files::Saved;
 
 impl ProjectCode<'_> {
-    /// Like [`Self::take_command`], but only for the current part if that has its own commit.
-    pub fn smallest_take_command(&self, progress: &Progress) -> Option<String> {
-        let command = self.take_command(progress)?;
-        let language = self.reference_language(progress);
-        let would_undo_stages = self.stage.is_side_stage() && self.is_past(progress);
-        if would_undo_stages || !self.course.has_part_commits(self.stage, language) {
-            return Some(command);
+    /// Returns the command that continues from the reference's commit for the current part, if it has one
+    /// in the project's language.
+    pub fn take_part_command(&self, progress: &Progress) -> Option<String> {
+        let stage = self.stage;
+        let language = project_language(self.workspace, stage)?;
+        let would_undo_stages = stage.is_side_stage() && self.is_past(progress);
+        if would_undo_stages || !self.course.has_part_commits(stage, language) {
+            return None;
         }
-        Some(format!("{command} --part"))
+
+        let name = &stage.name;
+        Some(format!("backlings solution {name} --spoil --take --part"))
     }
 
     /// Replaces the project with the reference as it is when a part is done, after saving a snapshot.

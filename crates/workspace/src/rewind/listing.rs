@@ -23,10 +23,12 @@ pub struct ListedCode {
     pub owner: Owner,
     /// Says why the code was kept, and how far it had got.
     pub description: String,
+    /// Whether it is a project's code from the work on another stage.
+    pub is_of_other_stage: bool,
 }
 
 /// Returns one row for each version in [`earlier_code`]. Of identical copies, it lists the one that restores
-/// the most passes.
+/// the most passes. A stage's own code comes before that of the project's other stages.
 ///
 /// # Errors
 /// Fails if the snapshots or the history are unreadable.
@@ -53,12 +55,39 @@ pub fn list_code(copy: WorkingCopy<'_>, store: &Store) -> Result<Vec<ListedCode>
             number,
             owner: code.owner,
             description: describe_code(copy.exercise, &code),
+            is_of_other_stage: is_of_other_stage(copy, &code),
             snapshot: code.snapshot,
         });
     }
 
-    rows.sort_by_key(|row| row.number);
+    rows.sort_by_key(|row| (row.is_of_other_stage, row.number));
     Ok(rows)
+}
+
+fn is_of_other_stage(copy: WorkingCopy<'_>, code: &EarlierCode) -> bool {
+    let stage = copy.exercise;
+    let folder = code.snapshot.path.parent();
+    let is_projects_copy = folder.is_some_and(|folder| folder.ends_with(copy.code_folder()));
+
+    match &code.origin {
+        _ if !stage.is_stage() => false,
+        Origin::Tested(tested) => tested.exercise != stage.name,
+        Origin::Saved(results) => is_projects_copy && !was_at_stage(copy, results),
+        Origin::EarlierRelease => is_projects_copy,
+    }
+}
+
+/// Returns whether a project with these results had come to the stage, and hadn't got past a later one.
+fn was_at_stage(copy: WorkingCopy<'_>, results: &Results) -> bool {
+    let course = copy.course;
+    let stage = copy.exercise;
+    let is_past =
+        |it: &Exercise| results.done.contains_key(&it.name) || results.bypassed.contains(&it.name);
+
+    let has_come_to_it =
+        course.previous_stage(stage).is_none_or(is_past) || results.passed_parts_of(stage) > 0;
+    let has_gone_on = course.later_stages(stage).into_iter().any(is_past);
+    has_come_to_it && !has_gone_on && !results.bypassed.contains(&stage.name)
 }
 
 /// Ranks a copy by the passes that restoring it brings back, and then by its passed parts.

@@ -1,7 +1,6 @@
 //! Tells the learner's earlier code from code that the course gave them.
 
 use backlings_base::logging::LogError;
-use backlings_course::File;
 use backlings_judge::Sources;
 use backlings_progress::{Snapshot, Store};
 
@@ -56,19 +55,10 @@ pub(super) fn owner_of<'s>(
 
         if is_start || (copy.exercise.is_stage() && project.is_starter(&tree.files)) {
             Owner::Starter
-        } else if provided.iter().any(|it| is_reference(it, &tree.files)) {
+        } else if provided.iter().any(|it| it.is_reference(&tree.files)) {
             Owner::Reference
         } else {
             Owner::Learner
         }
     }
-}
-
-fn is_reference(provided: &Provided, files: &[File]) -> bool {
-    // A take keeps the learner's notes.
-    let mut without_notes = files.to_vec();
-    without_notes.retain(|file| !projects::is_note(&file.name));
-
-    provided.has_code(&projects::code_hash(files))
-        || provided.has_code(&projects::code_hash(&without_notes))
 }

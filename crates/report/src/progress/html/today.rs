@@ -27,12 +27,17 @@ pub(super) fn sections(progress: &Progress<'_>) -> String {
 fn next_steps(agenda: &Agenda) -> String {
     if let Focus::Finished {
         recap: finished,
-        next_roadmap,
+        onward,
         ..
     } = &agenda.focus
     {
-        let next = recap::after_roadmap(next_roadmap.as_deref());
-        return section("next", &recap::headline(finished), &paragraph(&next));
+        let offers = recap::after_roadmap(finished, onward).into_iter();
+        let paragraphs = offers.map(|(label, advice)| paragraph(&format!("{label}: {advice}")));
+        return section(
+            "next",
+            &recap::headline(finished),
+            &String::from_iter(paragraphs),
+        );
     }
 
     let view = View::of(agenda, &Style::plain());

@@ -130,8 +130,8 @@ struct Tracker<'a> {
     before_passed_take: BTreeMap<usize, Scope>,
     /// The stages whose pass was undone, each with the time of that.
     taken_back: BTreeMap<usize, Timestamp>,
-    /// The code with which each stage began to wait, while that is the next stage's start.
-    waited_with: BTreeMap<usize, Scope>,
+    /// When and with which code each stage began to wait, while that is the next stage's start.
+    waited_with: BTreeMap<usize, (&'a Change, Scope)>,
 }
 
 impl<'a> Tracker<'a> {
@@ -140,7 +140,7 @@ impl<'a> Tracker<'a> {
         match change.kind {
             Kind::Passed => self.pass(change),
             Kind::BeganWaiting => {
-                self.waited_with.insert(stage, self.now.clone());
+                self.waited_with.insert(stage, (change, self.now.clone()));
             }
             Kind::Taken => {
                 self.waited_with.remove(&stage);
@@ -178,11 +178,27 @@ impl<'a> Tracker<'a> {
         let is_redone = was_taken_back || (was_reset && !has_later_pass);
 
         if is_redone || !self.passes.contains_key(&stage) {
-            self.passes.insert(stage, (change, self.now.clone()));
+            let pass = self.own_code_before_take(stage);
+            self.passes
+                .insert(stage, pass.unwrap_or((change, self.now.clone())));
         }
         if let Some(scope) = &self.before_take {
             self.before_passed_take.insert(stage, scope.clone());
         }
+    }
+
+    /// Returns the learner's code that passed a stage's own tests, if the reference has replaced it since.
+    fn own_code_before_take(&self, stage: usize) -> Option<(&'a Change, Scope)> {
+        let (change, scope) = self.waited_with.get(&stage)?;
+        if scope.taken.contains(&stage) || !self.now.taken.contains(&stage) {
+            return None;
+        }
+
+        let scope = Scope {
+            reached: Some(stage),
+            ..scope.clone()
+        };
+        Some((change, scope))
     }
 
     fn take(&mut self, reference: Scope) {
@@ -206,7 +222,7 @@ impl<'a> Tracker<'a> {
         self.now.go_back_to_start_of(stage, last_pass_before);
 
         let previous_stage = (0..stage).rfind(|it| !stages[*it].is_side_stage());
-        if let Some(start) = previous_stage.and_then(|it| self.waited_with.get(&it)) {
+        if let Some((_, start)) = previous_stage.and_then(|it| self.waited_with.get(&it)) {
             self.now.taken.clone_from(&start.taken);
         }
     }

@@ -7,12 +7,13 @@ mod waits;
 use std::process::Command;
 
 use backlings_judge::StageScope;
-use backlings_progress::Direction;
+use backlings_progress::{Direction, OperationKind};
 use backlings_study::passed_parts;
 use backlings_study::skills::Outcome;
 
 use super::Occasion;
 use crate::fixture::learner::{Learner, OWN_MARK, PARTS};
+use crate::projects::ProjectCode;
 use crate::{export, planning};
 
 impl Learner {
@@ -38,6 +39,16 @@ impl Learner {
         self.write_parts(stage, PARTS);
         self.save(stage);
         assert!(self.progress().is_waiting(stage));
+    }
+
+    /// Takes a stage's starting code.
+    fn join(&mut self, stage: &str) {
+        let (copy, store) = self.editing(stage);
+        let project = ProjectCode::edited_in(copy).unwrap();
+        let language = project.starting_language(store.progress());
+        project
+            .reset_to_language(language, OperationKind::Join, store)
+            .unwrap();
     }
 
     fn go_to(&mut self, name: &str) {

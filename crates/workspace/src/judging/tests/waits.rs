@@ -52,14 +52,61 @@ fn a_waiting_stage_passes_unaided_along_with_the_next_one() {
 }
 
 #[test]
-fn the_reference_for_a_later_stage_earns_no_unaided_pass() {
+fn a_waiting_stage_stays_own_work_whatever_is_taken_before_its_pass() {
     for tested_stage in ["two", "three"] {
         let mut learner = waiting_at_second_stage();
         learner.take("three", None);
         learner.run(tested_stage);
 
-        assert!(learner.progress().is_done("two"));
-        assert!(!learner.is_solved_unaided("two"), "{tested_stage}");
+        assert!(learner.is_solved_unaided("two"), "{tested_stage}");
+        assert!(!learner.is_solved_unaided("three"), "{tested_stage}");
+        if let Some(commits) = learner.own_commits() {
+            // The third commit replaces the learner's lines with the reference.
+            assert!(commits.starts_with("Count\nCount\n"), "{commits}");
+        }
+    }
+}
+
+#[test]
+fn a_stage_whose_check_has_failed_stays_own_work() {
+    let mut learner = waiting_at_second_stage();
+    learner.break_part("one", 1);
+    learner.run("two");
+    learner.take("two", None);
+    learner.run("two");
+
+    assert!(learner.is_solved_unaided("two"));
+}
+
+#[test]
+fn a_later_stages_starting_code_leaves_a_waiting_stage_waiting() {
+    let mut learner = waiting_at_second_stage();
+    learner.join("three");
+    assert!(learner.progress().is_waiting("two"));
+
+    learner.pass("three");
+    assert!(learner.is_solved_unaided("two"));
+}
+
+#[test]
+fn the_courses_code_earns_no_unaided_pass_for_a_stage_that_the_learner_never_wrote() {
+    let ways_to_get_it: [fn(&mut Learner); 2] = [
+        |learner| learner.take("three", None),
+        |learner| {
+            learner.join("three");
+            let store = &mut learner.context.store;
+            store.update(|it| it.set_skipped("two", false)).unwrap();
+        },
+    ];
+
+    for get_code in ways_to_get_it {
+        let mut learner = Learner::new();
+        learner.pass("one");
+        get_code(&mut learner);
+        learner.save("two");
+        learner.run("two");
+
+        assert!(learner.progress().is_done("two") && !learner.is_solved_unaided("two"));
     }
 }
 
