@@ -195,7 +195,7 @@ fn one_key_gets_both_projects_and_one_undo_brings_both_back() {
     assert_eq!(project.read_own("main.sh"), script("one"));
     assert_eq!((echo(), bypassed()), (script("ping pong"), 3.into()));
 
-    project.succeed(&["undo", "--yes"]);
+    project.succeed(&["undo"]);
     assert_eq!(project.read_own("main.sh"), script("mine"));
     assert_eq!((echo(), bypassed()), (script("my echo"), 0.into()));
 }

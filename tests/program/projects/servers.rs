@@ -81,7 +81,11 @@ fn a_stage_without_its_server_is_skipped_along_with_the_later_ones() {
     }
     for command in ["list", "progress"] {
         let (_, output) = labs::run(&project, &[command]);
-        assert!(!output.contains("skipped"), "{output}");
+        assert_has(&output, "0/4 steps done");
+        assert!(
+            !output.contains(" skipped\n") && !output.contains("done, "),
+            "{output}"
+        );
     }
 
     write(&project.own("main.sh"), &script("one"));

@@ -111,7 +111,7 @@ impl Today {
     fn add_finish(&mut self, finished: &Recap, onward: &Onward) {
         self.add_paragraph(Priority::Required, Tone::Strong, &recap::headline(finished));
         if !finished.built.is_empty() {
-            let built = list_built(&finished.built, 2 * self.room());
+            let built = list_built(&finished.built, self.room());
             self.add(Priority::High, "You built", &built);
         }
         if !finished.skipped.is_empty() {
@@ -119,15 +119,8 @@ impl Today {
             self.add_line(Priority::High, "You skipped", &skipped);
         }
 
-        for (index, (label, advice)) in recap::after_roadmap(finished, onward)
-            .into_iter()
-            .enumerate()
-        {
-            let priority = match index {
-                0 => Priority::Required,
-                _ => Priority::High,
-            };
-            self.add(priority, label, &advice);
+        for (label, advice) in recap::after_roadmap(finished, onward) {
+            self.add(Priority::Required, label, &advice);
         }
     }
 

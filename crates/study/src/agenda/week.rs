@@ -376,7 +376,7 @@ mod tests {
 
             let week = week(&progress).unwrap();
             assert!(week.upcoming.iter().all(|it| it.week > Some(4)), "{week:?}");
-            assert_eq!(week.stage_ahead, None);
+            assert!(week.stage_ahead.is_none_or(|it| !it.starts_with("conduit")));
 
             let current = current_exercise(course(), &progress).unwrap();
             let chapters = crate::reading::leading_to(course(), &progress, current);

@@ -185,8 +185,12 @@ impl ProjectCode<'_> {
     /// Returns whether an open stage is blocked, or has never had the code of the `previous` one.
     fn lacks_code_of(&self, previous: &Exercise, progress: &Progress) -> bool {
         let stage = self.stage;
-        let starts = StartsDir::of(self.workspace);
+        let would_undo_stages = stage.is_side_stage() && self.is_past(progress);
+        if !is_open_stage(progress, stage) || would_undo_stages {
+            return false;
+        }
 
+        let starts = StartsDir::of(self.workspace);
         let later_stages = super::side_stage::numbered_stages_after(self.course, stage);
         let has_joined_later =
             stage.is_side_stage() && later_stages.iter().any(|it| starts.has_begun(it));
@@ -195,7 +199,7 @@ impl ProjectCode<'_> {
 
         let sequence = Sequence::of_roadmap(self.course, progress);
         let is_blocked = sequence.blocked_by(&stage.name).is_some();
-        is_open_stage(progress, stage) && (is_blocked || !has_had_code)
+        is_blocked || !has_had_code
     }
 
     /// Returns the index of the latest pending stage that has begun, or else of the first pending one.
