@@ -123,8 +123,9 @@ fn add_next(layout: &mut Layout, agenda: &Agenda, width: usize, style: &Style) {
             }
 
             for (label, advice) in after_roadmap(recap, onward) {
-                let offer = format!("{:LABEL_WIDTH$} {advice}", format!("{label}:"));
-                let offer = style.marked(Mark::Current, &invocation::message(&offer), width);
+                let sign = style.sign(Mark::Current);
+                let label = format!("{sign} {:LABEL_WIDTH$} ", format!("{label}:"));
+                let offer = text::wrap(&invocation::message(&advice), width, &label, "  ");
                 layout.add(Priority::Required, offer);
             }
         }

@@ -260,6 +260,13 @@ fn a_roadmap_with_skips_ends_without_being_called_finished() {
         assert_has_all(&ending, &["End of the roadmap", "You built", "You skipped"]);
         assert!(!ending.contains("finished"), "{ending}");
     }
+
+    #[cfg(unix)]
+    {
+        let watch = project.command(&["watch"]);
+        let terminal = crate::support::pty::Terminal::run(&project.workspace(), watch);
+        assert_has(&terminal.wait_for_text("End of the roadmap"), "You skipped");
+    }
 }
 
 #[test]

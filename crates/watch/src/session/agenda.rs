@@ -1,6 +1,6 @@
 //! Shows the agenda, and starts the things on it.
 
-use backlings_study::agenda::{Agenda, MockChoice, Review, Work};
+use backlings_study::agenda::{Agenda, Focus, MockChoice, Review, Work};
 
 use super::{Effect, Kind, Notice, Overlay, Question, Session, Summary};
 
@@ -9,7 +9,7 @@ use super::{Effect, Kind, Notice, Overlay, Question, Session, Summary};
 pub enum Purpose {
     /// Greet a learner who is coming back.
     Greet,
-    /// Like `Greet`, but also say where they stopped if they have had a break.
+    /// Like `Greet`, but also say where they stopped if they have had a break, or their roadmap has ended.
     Welcome,
     /// Keep it up to date after a pass.
     Refresh,
@@ -75,7 +75,13 @@ impl Session {
     }
 
     fn greet(&mut self, agenda: &Agenda, purpose: Purpose) {
-        if agenda.has_work_due() || agenda.is_behind_after_break() {
+        let has_ended = matches!(agenda.focus, Focus::Finished { .. });
+        let is_over = self.is_done(self.item()) || self.item().is_skipped;
+        let has_nothing_open = is_over && agenda.reviews_begun.is_empty();
+
+        if purpose == Purpose::Welcome && has_ended && has_nothing_open {
+            self.agenda_panel = AgendaPanel::Requested;
+        } else if agenda.has_work_due() || agenda.is_behind_after_break() {
             self.agenda_panel = AgendaPanel::Reminder;
         }
         if purpose == Purpose::Welcome

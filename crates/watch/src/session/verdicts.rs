@@ -355,7 +355,9 @@ impl Session {
         for &item in &failing {
             self.sequence.done.remove(&self.items[item].name);
         }
-        self.notice = Some(self.check_notice(results.len(), &failing, &unknown));
+        if !results.is_empty() {
+            self.notice = Some(self.check_notice(results.len(), &failing, &unknown));
+        }
 
         let next_step = self.sequence.next(Some(&self.item().name));
         self.finished = unknown.is_empty() && next_step.is_none();

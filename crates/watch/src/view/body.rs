@@ -20,6 +20,10 @@ use crate::session::{AgendaPanel, Notice, Overlay, Question, Session, Work, rese
 /// Fewer rows than these say too little to be shown above a hint.
 const MIN_ROWS_ABOVE_HINT: usize = 3;
 
+/// Ends every question about switching to the course's code.
+const SWITCH_TERMS: &str = "The stages that you skip won't count as passed. Your code will be saved, and \
+    u undoes the switch. (y/n)";
+
 /// Returns the number of rows that show the first failure and the hint in full, along with whatever
 /// is below them.
 pub(super) fn wanted_rows(session: &Session) -> usize {
@@ -165,7 +169,7 @@ fn question_text(session: &Session, question: &Question) -> String {
         ),
         Question::SkipAhead(stage) => skip_ahead_question(session, stage),
         Question::SkipLastStage => format!(
-            "No stage that you have left builds on {}. Skip it? Your code stays as it is, and u \
+            "No later stage on your roadmap builds on {}. Skip it? Your code stays as it is, and u \
              undoes the skip. (y/n)",
             session.item().name
         ),
@@ -198,17 +202,18 @@ fn question_text(session: &Session, question: &Question) -> String {
     }
 }
 
-/// Asks whether to take a later stage's starting code.
+/// Asks whether to take a later stage's starting code, and says where that leads.
 fn skip_ahead_question(session: &Session, stage: &str) -> String {
-    let action = if session.is_at_open_stage() {
-        format!("Skip {}, and get", session.item().name)
+    let question = if session.is_at_open_stage() {
+        format!(
+            "Skip {}, and get the starting code for {stage}? You continue with your roadmap's next \
+             exercise, which may be outside this project.",
+            session.item().name
+        )
     } else {
-        "Skip ahead, and get".into()
+        format!("Switch the project to the starting code for {stage}?")
     };
-    format!(
-        "{action} the starting code for {stage}? The stages that you skip won't count as passed. \
-         Your code will be saved, and u undoes the switch. (y/n)"
-    )
+    format!("{question} {SWITCH_TERMS}")
 }
 
 fn clip(mut lines: Vec<String>, rows: usize) -> Vec<String> {
@@ -241,10 +246,7 @@ fn join_question(session: &Session, offer: &StartingCode) -> String {
         ),
         (_, None) => format!("{own_dir} has your own code. Switch to the starting code?"),
     };
-    format!(
-        "{question} The stages that you skip won't count as passed. Your code will be saved, and u \
-         undoes the switch. (y/n)"
-    )
+    format!("{question} {SWITCH_TERMS}")
 }
 
 fn starting_code_offer(session: &Session) -> Option<Notice> {
