@@ -190,7 +190,7 @@ fn one_key_gets_both_projects_and_one_undo_brings_both_back() {
     terminal.send("j");
     terminal.wait_for_text("(y/n)");
     terminal.send("y");
-    terminal.wait_for_text("now has the starting code for both");
+    terminal.wait_for_text("now has its reference");
     drop(terminal);
     assert_eq!(project.read_own("main.sh"), script("one"));
     assert_eq!((echo(), bypassed()), (script("ping pong"), 3.into()));

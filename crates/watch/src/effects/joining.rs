@@ -9,7 +9,6 @@ use backlings_course::{Exercise, Language};
 use backlings_progress::OperationKind;
 use backlings_study::catch_up::{is_open_stage, stage_ahead};
 use backlings_study::note::{JoinReason, Note};
-use backlings_workspace::files::Saved;
 use backlings_workspace::projects::{MAP, ProjectCode};
 use backlings_workspace::reading::parts_with_solution;
 use backlings_workspace::setup;
@@ -53,14 +52,19 @@ impl EffectRunner {
         }
         let project = ProjectCode::new(&self.workspace, course, stage);
         let saved = project.take_offer(&offer, &mut self.store)?;
+        let mut remarks = saved.moved_notes(&self.workspace);
 
+        let dir_of = |project: &str| paths::shown(format!("{PROJECTS}/{project}"));
+        if let Some(project) = &offer.with_companion {
+            remarks.push(format!("{} now has its reference.", dir_of(project)));
+        }
         if let JoinReason::Companion { project, .. } = &offer.reason {
-            let dir = paths::shown(format!("{PROJECTS}/{project}"));
+            let dir = dir_of(project);
             let text = format!("{dir} now has the reference for {}.", offer.stage);
             let outcome = Event::Outcome(Outcome::undoable(text));
             return Ok(self.after_replacement(vec![Event::Replaced, outcome]));
         }
-        Ok(self.after_joining(stage, offer.language, &saved))
+        Ok(self.after_joining(stage, offer.language, &remarks))
     }
 
     /// Installs the starting code of a later stage, which needn't be among the listed exercises.
@@ -75,19 +79,24 @@ impl EffectRunner {
         let project = ProjectCode::new(&self.workspace, course, stage);
         let language = project.starting_language(self.store.progress());
         let saved = project.reset_to_language(language, OperationKind::Join, &mut self.store)?;
-        Ok(self.after_joining(stage, language, &saved))
+        let remarks = saved.moved_notes(&self.workspace);
+        Ok(self.after_joining(stage, language, &remarks))
     }
 
     /// Reports that the project has a stage's starting code, and shows its map.
-    fn after_joining(&mut self, stage: &Exercise, language: Language, saved: &Saved) -> Vec<Event> {
+    fn after_joining(
+        &mut self,
+        stage: &Exercise,
+        language: Language,
+        remarks: &[String],
+    ) -> Vec<Event> {
         let dir = paths::shown(stage.code_dir());
-        let exceptions = paragraph(&saved.moved_notes(&self.workspace));
         let notice = Notice::good(format!(
             "{dir} now has the starting code for {}.",
             stage.name
         ))
         .press(Action::Undo, "to undo")
-        .and(&exceptions);
+        .and(&paragraph(remarks));
 
         let mut events = vec![Event::Replaced, Event::Notice(notice.clone())];
         if let Ok(Some(text)) = self.course().nearest_map(stage, language) {

@@ -95,7 +95,8 @@ impl ProjectCode<'_> {
         store.in_operation(operation, |store| {
             let mut saved = self.reset_to_language(offer.language, OperationKind::Join, store)?;
             if offer.with_companion.is_some() {
-                saved.remarks.extend(self.take_companion(store)?.remarks);
+                let companion = self.take_companion(store)?;
+                saved.remarks.extend(companion.moved_notes(self.workspace));
             }
             Ok(saved)
         })
@@ -164,7 +165,7 @@ impl ProjectCode<'_> {
             !ProjectCode::new(workspace, course, earlier_stages[0]).has_only_starter();
         let reason = if replaces_work {
             let resume_at = self.stage_to_resume(&earlier_stages, progress)?;
-            let is_open = |earlier: &&&Exercise| !progress.has_passed_own_tests(&earlier.name);
+            let is_open = |earlier: &&&Exercise| is_open_stage(progress, earlier);
             JoinReason::NotPassed {
                 previous: earlier_stages.iter().rfind(is_open)?.name.clone(),
                 catch_up: catch_up(&earlier_stages, resume_at),
@@ -185,8 +186,10 @@ impl ProjectCode<'_> {
     /// Returns whether an open stage is blocked, or has never had the code of the `previous` one.
     fn lacks_code_of(&self, previous: &Exercise, progress: &Progress) -> bool {
         let stage = self.stage;
+        let earlier_stages = self.course.earlier_stages(stage);
+        let is_behind = earlier_stages.iter().any(|it| is_open_stage(progress, it));
         let would_undo_stages = stage.is_side_stage() && self.is_past(progress);
-        if !is_open_stage(progress, stage) || would_undo_stages {
+        if !is_open_stage(progress, stage) || !is_behind || would_undo_stages {
             return false;
         }
 
