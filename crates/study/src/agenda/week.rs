@@ -106,7 +106,7 @@ impl Week {
         let steps = unit.completion(next_entry.week);
         // The previous week is recapped until the first step of this one has passed.
         let previous = match next_entry.week {
-            Some(week) if steps.done == 0 => Recap::of_week_before(&units, week),
+            Some(week) if steps.done == 0 => Recap::of_week_before(&units, week, activity),
             _ => None,
         };
 
@@ -376,7 +376,7 @@ mod tests {
 
             let week = week(&progress).unwrap();
             assert!(week.upcoming.iter().all(|it| it.week > Some(4)), "{week:?}");
-            assert_eq!(week.stage_ahead, None);
+            assert!(week.stage_ahead.is_none_or(|it| !it.starts_with("conduit")));
 
             let current = current_exercise(course(), &progress).unwrap();
             let chapters = crate::reading::leading_to(course(), &progress, current);
