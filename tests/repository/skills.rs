@@ -3,12 +3,11 @@
 
 use std::collections::HashSet;
 
-use backlings_course::{Course, Exercise, FULL_ROADMAP, Filter, Guide, Language, Level, Practice};
+use backlings_course::{Course, Exercise, Filter, Guide, Language, Level, Practice};
 use backlings_judge::Invocation;
 use backlings_progress::{Activity, Languages, Progress, Store};
 use backlings_report::checklist::Checklists;
 use backlings_study::catch_up::bypass_stages_before;
-use backlings_study::readiness::requirements;
 use backlings_study::skills::Skills;
 use backlings_study::{is_optional, roadmap_exercises};
 use backlings_workspace::{Context, Workspace};
@@ -92,22 +91,44 @@ fn a_roadmaps_required_steps_meet_its_skills_wherever_the_learner_joins_a_projec
     }
 }
 
+fn context_in(dir: &TempDir, course: Course) -> Context {
+    let workspace = Workspace::at(dir.path());
+    let (store, _) = Store::open(&workspace.state()).unwrap();
+    Context {
+        workspace,
+        store,
+        course,
+        cwd: dir.path().into(),
+        invocation: Invocation::default(),
+    }
+}
+
 #[test]
-fn the_three_roadmaps_have_everything_that_readiness_requires() {
-    let (course, guide) = official();
+fn the_three_roadmaps_meet_every_readiness_goal_apart_from_the_medium_problems() {
+    let (mut course, guide) = official();
     for language in Language::KNOWN {
-        let mut progress = learner(FULL_ROADMAP, language);
+        let dir = TempDir::new().unwrap();
+        let mut context = context_in(&dir, course);
+        let open_goals = |context: &Context| {
+            let report = json!(Checklists::new(context, &guide, None).unwrap());
+            let mut goals = report["readiness"].as_array().unwrap().clone();
+            goals.retain(|goal| goal["done"].as_u64() < goal["needed"].as_u64());
+            goals.retain(|goal| goal["line"] != "solve 80% of the medium coding problems");
+            goals
+        };
+
         for level in Level::ALL {
-            progress.set_roadmap(level.name());
-            finish_roadmap(&course, &mut progress);
+            assert!(!open_goals(&context).is_empty(), "{language}");
+            let finished = context.store.update(|progress| {
+                progress.set_roadmap(level.name());
+                progress.languages = Languages::new(&[language], language);
+                finish_roadmap(&context.course, progress);
+            });
+            finished.unwrap();
         }
 
-        for metric in &guide.metrics {
-            let mut open = requirements(&course, &progress, metric);
-            open.retain(|it| !progress.is_done(&it.name) && !is_optional(&progress, it));
-            let open = Vec::from_iter(open.iter().map(|it| &it.name));
-            assert!(open.is_empty(), "{language}: {open:?}");
-        }
+        assert_eq!(open_goals(&context), [] as [Value; 0], "{language}");
+        course = context.course;
     }
 }
 
@@ -128,15 +149,7 @@ fn every_checklist_can_be_met_in_each_language_and_from_each_roadmaps_starting_c
     let (mut course, guide) = official();
     for (roadmap, language) in roadmaps_and_languages() {
         let dir = TempDir::new().unwrap();
-        let workspace = Workspace::at(dir.path());
-        let (store, _) = Store::open(&workspace.state()).unwrap();
-        let mut context = Context {
-            workspace,
-            store,
-            course,
-            cwd: dir.path().into(),
-            invocation: Invocation::default(),
-        };
+        let mut context = context_in(&dir, course);
 
         let joined = context.store.update(|progress| {
             progress.set_roadmap(roadmap);

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use self::skills::SkillName;
 use crate::roadmap::filter::matches_any;
 use crate::{COMPANIES, Course, CourseError, Exercise, PlanGuide, Practice, SkillSet, names};
 
@@ -86,7 +87,11 @@ pub struct Metric {
     /// The subject, in about 20 characters at most, if `line` is too long for a table.
     pub title: Option<String>,
     /// An exercise counts if it matches any of these filters.
+    #[serde(default)]
     pub filters: Vec<String>,
+    /// The learner's exercises for these skills count too.
+    #[serde(default)]
+    pub skills: Vec<SkillName>,
     /// The names of the exercises and project stages that must be among those that are done.
     #[serde(default)]
     pub requires: Vec<String>,
@@ -255,7 +260,7 @@ impl Course {
         }
 
         for metric in &guide.metrics {
-            errors.extend(self.metric_errors(metric));
+            errors.extend(self.metric_errors(&guide, metric));
         }
         errors
     }
@@ -277,10 +282,14 @@ impl Course {
         errors
     }
 
-    fn metric_errors(&self, metric: &Metric) -> Vec<String> {
+    fn metric_errors(&self, guide: &Guide, metric: &Metric) -> Vec<String> {
         let place = format!("metric \"{}\"", metric.line);
         let mut errors = Vec::new();
         errors.extend(self.filter_errors(&place, &metric.filters));
+
+        for name in metric.skills.iter().filter(|it| !guide.has_skill(it)) {
+            errors.push(names::dangling(&place, "skill", &name.to_string()));
+        }
 
         let names = metric
             .requires
@@ -336,6 +345,7 @@ mod tests {
             line: String::new(),
             title: None,
             filters: Vec::new(),
+            skills: Vec::new(),
             requires: Vec::new(),
             substitutes: BTreeMap::new(),
             equivalents: BTreeMap::new(),

@@ -2,6 +2,7 @@
 //! practice.
 
 use std::collections::HashSet;
+use std::fmt;
 
 use serde::Deserialize;
 
@@ -38,6 +39,41 @@ pub struct Skill {
     /// The names of exercises that belong to this skill, even if another skill's filter matches them.
     #[serde(default)]
     pub exercises: Vec<String>,
+}
+
+/// Refers to one roadmap's skill, as in `junior.scaling`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(try_from = "String")]
+pub struct SkillName {
+    pub roadmap: String,
+    pub skill: String,
+}
+
+impl TryFrom<String> for SkillName {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        let Some((roadmap, skill)) = text.split_once('.') else {
+            return Err(format!("expected ROADMAP.SKILL, but got \"{text}\""));
+        };
+        Ok(Self {
+            roadmap: roadmap.into(),
+            skill: skill.into(),
+        })
+    }
+}
+
+impl fmt::Display for SkillName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.roadmap, self.skill)
+    }
+}
+
+impl Guide {
+    pub(super) fn has_skill(&self, name: &SkillName) -> bool {
+        let set = self.skills.get(&name.roadmap);
+        set.is_some_and(|set| set.skills.iter().any(|skill| skill.name == name.skill))
+    }
 }
 
 impl SkillSet {
@@ -139,6 +175,21 @@ mod tests {
         let names = |index: usize| Vec::from_iter(groups[index].1.iter().map(|it| &it.name));
         assert_eq!(names(0), ["two_sum"]);
         assert_eq!(names(1), ["kadane"]);
+    }
+
+    #[test]
+    fn a_metric_must_name_a_skill_that_exists() {
+        let course = Course::in_repository();
+        let guide = guide("junior", &["name = 'a', exercises = ['two_sum']"]);
+        let errors = |name: &str| {
+            let metric = toml::from_str(&format!("line = ''\nshare = 1\nskills = ['{name}']"));
+            metric.map(|metric| course.metric_errors(&guide, &metric).len())
+        };
+
+        assert_eq!(errors("junior.a"), Ok(0));
+        assert_eq!(errors("junior.b"), Ok(1));
+        assert_eq!(errors("mid.a"), Ok(1));
+        assert!(errors("a").is_err());
     }
 
     #[test]

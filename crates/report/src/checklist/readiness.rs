@@ -2,7 +2,7 @@
 
 use backlings_course::{Exercise, Guide, Metric};
 use backlings_progress::{InterviewPlan, Progress};
-use backlings_study::readiness::requirements;
+use backlings_study::readiness::{self, requirements};
 use backlings_study::skills::{Next, Outcome};
 use backlings_study::{Sequence, is_for_other_learners, is_optional, today};
 use backlings_workspace::Context;
@@ -13,14 +13,21 @@ use super::item::{ItemJson, RequiredJson};
 pub(crate) fn readiness<'a>(context: &'a Context, guide: &'a Guide) -> Vec<ItemJson<'a>> {
     let sequence = Sequence::of(&context.course, context.store.progress());
     let metrics = guide.metrics.iter();
-    metrics.map(|it| measure(context, &sequence, it)).collect()
+    metrics
+        .map(|it| measure(context, guide, &sequence, it))
+        .collect()
 }
 
-/// Measures one metric. It needs each of its required exercises, and a number of those that match its filters.
-fn measure<'a>(context: &'a Context, sequence: &Sequence, metric: &'a Metric) -> ItemJson<'a> {
+/// Measures one metric. It needs each of its required exercises, and a share of all that count for it.
+fn measure<'a>(
+    context: &'a Context,
+    guide: &Guide,
+    sequence: &Sequence,
+    metric: &'a Metric,
+) -> ItemJson<'a> {
     let progress = context.store.progress();
     let mut required = requirements(&context.course, progress, metric);
-    let mut exercises = context.course.matching_exercises(&metric.filters);
+    let mut exercises = readiness::exercises(&context.course, guide, progress, metric);
     required.retain(|it| !is_for_other_learners(progress, it));
     exercises.retain(|it| !is_for_other_learners(progress, it));
 
@@ -93,7 +100,8 @@ fn limiting_plan<'p>(
 ) -> Option<&'p InterviewPlan> {
     let plan = progress.active_interview_plan(today())?;
     let includes_any = exercises.iter().any(|it| plan.includes(&it.name));
-    (metric.requires.is_empty() && includes_any).then_some(plan)
+    let is_only_a_count = metric.requires.is_empty() && metric.skills.is_empty();
+    (is_only_a_count && includes_any).then_some(plan)
 }
 
 /// Returns whether the learner's languages have too little for a metric to mean anything: less than

@@ -1,12 +1,47 @@
-//! Decides which exercises the guide's readiness metrics require of a learner.
+//! Decides which exercises count for the guide's readiness metrics, and which ones they require of a
+//! learner.
 
-use backlings_course::{Course, Exercise, Metric};
+use backlings_course::{Course, Exercise, Guide, Metric};
 use backlings_progress::Progress;
 
+use super::skills::required_exercises;
 use crate::is_optional;
 
+/// Returns the exercises that count for a metric: those that match its filters, and those that its
+/// skills have for this learner.
+pub fn exercises<'c>(
+    course: &'c Course,
+    guide: &Guide,
+    progress: &Progress,
+    metric: &Metric,
+) -> Vec<&'c Exercise> {
+    let mut counted = course.matching_exercises(&metric.filters);
+    for name in &metric.skills {
+        let Some(set) = guide.skills.get(&name.roadmap) else {
+            continue;
+        };
+
+        let on_roadmap = required_exercises(course, progress, &name.roadmap);
+        let mut groups = set.divide(course, &on_roadmap);
+        groups.retain(|(skill, _)| skill.name == name.skill);
+        for exercise in groups.into_iter().flat_map(|(_, exercises)| exercises) {
+            let is_new = counted.iter().all(|other| other.name != exercise.name);
+            if is_new && !came_with_starting_code(progress, exercise) {
+                counted.push(exercise);
+            }
+        }
+    }
+    counted
+}
+
+/// Such a stage counts neither for nor against a skill.
+fn came_with_starting_code(progress: &Progress, exercise: &Exercise) -> bool {
+    progress.is_bypassed(&exercise.name) && !progress.is_done(&exercise.name)
+}
+
 /// Returns the exercises that a metric requires, each one replaced by the substitute or the equivalent
-/// that applies to the learner. Those that remain outside their languages are included.
+/// that applies to the learner. Those that remain outside their languages are included, unless the metric
+/// consists of skills, which only ask for what the learner can do.
 pub fn requirements<'c>(
     course: &'c Course,
     progress: &Progress,
@@ -20,6 +55,10 @@ pub fn requirements<'c>(
         {
             required.push(exercise);
         }
+    }
+
+    if !metric.skills.is_empty() {
+        required.retain(|it| !is_optional(progress, it) && !came_with_starting_code(progress, it));
     }
     required
 }
@@ -81,6 +120,26 @@ mod tests {
         let metric = toml::from_str(&format!("line = ''\nfilters = []\nshare = 1\n{keys}"));
         let exercises = requirements(fixture::course(), progress, &metric.unwrap());
         exercises.iter().map(|it| it.name.as_str()).collect()
+    }
+
+    #[test]
+    fn a_metric_of_skills_leaves_out_the_stages_that_came_with_starting_code() {
+        let course = fixture::course();
+        let guide = course.guide().unwrap();
+        let keys = "skills = ['junior.security']\nrequires = ['conduit_tokens', 'jwt_hs256']";
+        let metric = toml::from_str(&format!("line = ''\nshare = 1\n{keys}")).unwrap();
+        let counts = |progress: &Progress, name: &str| {
+            let counted = exercises(course, &guide, progress, &metric);
+            counted.iter().any(|exercise| exercise.name == name)
+        };
+
+        let mut progress = fixture::learner(&[Language::Rust]);
+        assert!(counts(&progress, "conduit_tokens"));
+        assert!(!counts(&progress, "two_sum"));
+
+        progress.bypassed.insert("conduit_tokens".into());
+        assert!(!counts(&progress, "conduit_tokens"));
+        assert_eq!(required(&progress, keys), ["jwt_hs256"]);
     }
 
     #[test]

@@ -199,8 +199,7 @@ impl Skills {
         activity: &Activity,
     ) -> Option<Self> {
         let set = guide.skills.get(&progress.roadmap)?;
-        let mut required = offered_exercises(course, progress, &progress.roadmap);
-        required.retain(|exercise| !is_optional(progress, exercise));
+        let required = required_exercises(course, progress, &progress.roadmap);
 
         let learner = Learner {
             progress,
@@ -253,6 +252,17 @@ impl Skills {
         let exercises = self.items.iter().flat_map(|skill| &skill.exercises);
         exercises.map(|exercise| exercise.outcome).collect()
     }
+}
+
+/// Returns the exercises that a roadmap's skills divide among them.
+pub(super) fn required_exercises<'c>(
+    course: &'c Course,
+    progress: &Progress,
+    roadmap: &str,
+) -> Vec<&'c Exercise> {
+    let mut required = offered_exercises(course, progress, roadmap);
+    required.retain(|exercise| !is_optional(progress, exercise));
+    required
 }
 
 struct Learner<'a> {
