@@ -48,6 +48,7 @@ const DIAGNOSIS: Layers = &[
     &["choice", "limits"],
     &["blocked_writes", "mistakes", "remedy", "traces"],
     &["compiler_errors", "file_notes", "learner_line", "project"],
+    &["starting_code"],
 ];
 
 const JUDGE: Layers = &[

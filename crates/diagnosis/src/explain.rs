@@ -1,7 +1,10 @@
 //! The order in which a verdict is explained.
 
+use std::borrow::Cow;
+
 use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::advice::Rank;
+use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{Course, Exercise};
 use backlings_judge::{
     Failure, Judge, JudgeStep, KnownMistake, MainRun, Request, RuleReference, Sources, Verdict,
@@ -167,5 +170,20 @@ fn known_mistake(
     if verdict.passed_own_tests {
         return None;
     }
-    recognize_mistake(request, verdict)
+    recognize_mistake(request, &without_early_regression_test(verdict))
+}
+
+/// Leaves out a ticket's regression test if it ran although the fix fails, because it doesn't for a wrong
+/// answer.
+fn without_early_regression_test(verdict: &Verdict) -> Cow<'_, Verdict> {
+    let is_about_fix = |test: &String| !test.contains(REGRESSION_TEST);
+    if !verdict.of_ticket || !verdict.failures.iter().any(|it| is_about_fix(&it.test)) {
+        return Cow::Borrowed(verdict);
+    }
+
+    let mut of_fix = verdict.clone();
+    of_fix.expected.retain(is_about_fix);
+    of_fix.passed.retain(is_about_fix);
+    of_fix.failures.retain(|it| is_about_fix(&it.test));
+    Cow::Owned(of_fix)
 }

@@ -11,6 +11,7 @@ mod limits;
 mod mistakes;
 mod project;
 mod remedy;
+mod starting_code;
 mod traces;
 
 pub use blocked_writes::{BlockedWrite, BlockedWrites};

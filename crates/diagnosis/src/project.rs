@@ -7,6 +7,8 @@ use backlings_course::project::config::ProjectConfig;
 use backlings_judge::project::project_dir;
 use backlings_judge::{ProjectExercise, Request, project_config};
 
+use crate::starting_code::StartingCode;
+
 /// The code of a stage or a ticket, as it was tested.
 pub(crate) struct Project<'a> {
     /// The directory that the service ran in.
@@ -15,6 +17,7 @@ pub(crate) struct Project<'a> {
     pub(crate) shown_dir: String,
     pub(crate) config: ProjectConfig,
     pub(crate) files: &'a [File],
+    pub(crate) starting_code: StartingCode<'a>,
 }
 
 impl<'a> Project<'a> {
@@ -27,6 +30,7 @@ impl<'a> Project<'a> {
 
         Some(Self {
             dir: project_dir(request.judge, &stage, &config),
+            starting_code: StartingCode::of(request.course, request.exercise, config.language),
             shown_dir,
             config,
             files,

@@ -40,6 +40,24 @@ fn a_pull_request_is_upgraded_from_main_and_its_regression_test_gets_the_branch(
 }
 
 #[test]
+fn a_test_that_is_written_before_the_fix_runs_and_is_shown_first() {
+    if skip_without_git() {
+        return;
+    }
+    let project = workspace();
+    let untested = project.fail(1, &["run", "typo"]);
+    assert!(!untested.contains("your_regression_test"), "{untested}");
+
+    write(&file(&project, "tests/check.sh"), CHECK);
+    let tested = project.fail(1, &["run", "typo"]);
+    let position = |test| tested.find(test).expect(&tested);
+    assert!(
+        position("your_regression_test") < position("says_it"),
+        "{tested}"
+    );
+}
+
+#[test]
 fn a_filter_that_matches_no_test_does_not_open_a_ticket() {
     let project = uncompiled_workspace();
     project.fail(2, &["run", "typo", "--test", "unknown"]);

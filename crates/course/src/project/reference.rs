@@ -91,6 +91,23 @@ impl Course {
         Ok(base)
     }
 
+    /// Returns every version of the files that the starting code of a stage, or of an earlier one, has.
+    pub fn starting_files(
+        &self,
+        stage: &Exercise,
+        language: Language,
+    ) -> Result<Vec<File>, CourseError> {
+        let mut versions = self.starter(stage, language)?;
+        self.replay_stages(stage, language, |_, files| {
+            for file in files {
+                if !versions.contains(file) {
+                    versions.push(file.clone());
+                }
+            }
+        })?;
+        Ok(versions)
+    }
+
     /// Applies the changes of the stages that `exercise` builds on to the starter, and calls `each`
     /// with the files after every stage.
     pub(super) fn replay_stages(

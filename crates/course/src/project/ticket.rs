@@ -64,7 +64,7 @@ impl Course {
 }
 
 /// Must agree with the kit's `learner-tests`, which runs these files against the original code.
-pub(crate) fn is_test(file: &File) -> bool {
+pub fn is_test(file: &File) -> bool {
     let mut parts = file.name.split('/');
     parts.any(|part| part.starts_with("test") || part.ends_with("_test.go") || part == "apitest")
 }

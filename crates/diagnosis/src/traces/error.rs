@@ -2,7 +2,7 @@
 
 use backlings_judge::{Trace, TraceKind};
 
-use super::learner_code::SourceLine;
+use super::learner_code::{Culprit, SourceLine};
 
 const MAX_SUMMARY_CHARS: usize = 500;
 
@@ -22,11 +22,15 @@ const CONSEQUENCES: [&str; 8] = [
 pub(super) struct Reported<'a> {
     pub(super) kind: TraceKind,
     pub(super) summary: String,
-    pub(super) line: Option<SourceLine<'a>>,
+    pub(super) line: Option<Culprit<'a>>,
 }
 
 impl<'a> Reported<'a> {
     pub(super) fn error(summary: &str, line: Option<SourceLine<'a>>) -> Self {
+        Self::error_in_stack(summary, line.map(Culprit::from))
+    }
+
+    pub(super) fn error_in_stack(summary: &str, line: Option<Culprit<'a>>) -> Self {
         let mut summary = summary.trim().to_string();
         if let Some((end, _)) = summary.char_indices().nth(MAX_SUMMARY_CHARS) {
             summary.replace_range(end.., "…");
@@ -47,10 +51,14 @@ impl<'a> Reported<'a> {
     }
 
     pub(super) fn into_trace(self) -> Trace {
+        let summary = match self.line {
+            Some(culprit) => culprit.summary(&self.summary),
+            None => self.summary,
+        };
         Trace {
             kind: self.kind,
-            summary: self.summary,
-            frame: self.line.map(SourceLine::frame),
+            summary,
+            frame: self.line.map(|culprit| culprit.line.frame()),
         }
     }
 }

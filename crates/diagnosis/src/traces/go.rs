@@ -2,7 +2,7 @@
 
 use super::error::Reported;
 use super::hang::{Activity, MAX_STACKS, Role, Stack};
-use super::learner_code::{LearnerCode, SourceLine};
+use super::learner_code::{Culprit, LearnerCode, SourceLine};
 use super::structured;
 
 const CREATED_BY: &str = "created by ";
@@ -41,13 +41,13 @@ impl<'t> Goroutine<'t> {
     }
 
     /// Skips the calls above `panic`, which belong to the function that recovered from it.
-    fn panicking_line<'a>(&self, code: &LearnerCode<'a>) -> Option<SourceLine<'a>> {
+    fn panicking_line<'a>(&self, code: &LearnerCode<'a>) -> Option<Culprit<'a>> {
         let panic = self
             .calls
             .iter()
             .rposition(|call| call.function.starts_with("panic("));
-        let mut calls = self.calls.iter().skip(panic.unwrap_or(0));
-        calls.find_map(|call| code.locate(call.location))
+        let calls = self.calls.iter().skip(panic.unwrap_or(0));
+        code.culprit(calls.filter_map(|call| code.locate(call.location)))
     }
 
     fn lines<'a>(&self, code: &LearnerCode<'a>) -> Vec<SourceLine<'a>> {
@@ -146,7 +146,10 @@ pub(super) fn errors<'a>(lines: &[&str], code: &LearnerCode<'a>) -> Vec<Reported
         if let Some(goroutine) = Goroutine::parse(block)
             && let Some(message) = panic_message(previous, block[0], &goroutine)
         {
-            errors.push(Reported::error(&message, goroutine.panicking_line(code)));
+            errors.push(Reported::error_in_stack(
+                &message,
+                goroutine.panicking_line(code),
+            ));
         }
         previous = block;
     }

@@ -4,7 +4,7 @@
 
 use backlings_judge::{CpuUse, Trace, TraceKind};
 
-use super::learner_code::{SourceLine, parse};
+use super::learner_code::{LearnerCode, SourceLine, parse};
 
 /// The most stacks that are read from one dump.
 pub(super) const MAX_STACKS: usize = 256;
@@ -72,7 +72,11 @@ impl Stack<'_> {
     }
 }
 
-pub(super) fn most_suspect(stacks: &[Stack<'_>], cpu: CpuUse) -> Option<Trace> {
+pub(super) fn most_suspect<'a>(
+    stacks: &[Stack<'a>],
+    cpu: CpuUse,
+    code: &LearnerCode<'a>,
+) -> Option<Trace> {
     let is_accepting = stacks.iter().any(|it| it.activity == Activity::Accepting);
     let blocks_everything = |stack: &Stack<'_>| stack.role == Role::Main && !is_accepting;
 
@@ -100,10 +104,11 @@ pub(super) fn most_suspect(stacks: &[Stack<'_>], cpu: CpuUse) -> Option<Trace> {
     } else {
         describe(stack.activity, cpu)
     };
+    let culprit = code.culprit(stack.lines.iter().copied())?;
     Some(Trace {
         kind: TraceKind::Hang,
-        summary: summary.into(),
-        frame: Some(stack.lines[0].frame()),
+        summary: culprit.summary(summary),
+        frame: Some(culprit.line.frame()),
     })
 }
 

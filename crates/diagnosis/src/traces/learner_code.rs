@@ -9,6 +9,9 @@ use backlings_base::syntax::{Code, Syntax};
 use backlings_course::File;
 use backlings_judge::{Frame, Location};
 
+use crate::project::Project;
+use crate::starting_code::StartingCode;
+
 const MAX_CODE_CHARS: usize = 300;
 
 /// The learner's files, and the directory that they ran in.
@@ -17,6 +20,7 @@ pub(crate) struct LearnerCode<'a> {
     prefixes: Vec<String>,
     shown_dir: &'a str,
     files: HashMap<&'a str, &'a File>,
+    starting_code: Option<&'a StartingCode<'a>>,
 }
 
 /// A line in one of the learner's files.
@@ -25,6 +29,14 @@ pub(crate) struct SourceLine<'a> {
     shown_dir: &'a str,
     pub(super) file: &'a File,
     pub(super) number: usize,
+}
+
+/// The line to show for a stack.
+#[derive(Clone, Copy)]
+pub(super) struct Culprit<'a> {
+    pub(super) line: SourceLine<'a>,
+    /// The innermost line, if that is in starting code which `line` has called.
+    callee: Option<SourceLine<'a>>,
 }
 
 impl<'a> LearnerCode<'a> {
@@ -40,7 +52,49 @@ impl<'a> LearnerCode<'a> {
                 .iter()
                 .map(|file| (file.name.as_str(), file))
                 .collect(),
+            starting_code: None,
         }
+    }
+
+    pub(super) fn of_project(project: &'a Project<'a>) -> Self {
+        Self::new(&project.dir, &project.shown_dir, project.files)
+            .continuing(&project.starting_code)
+    }
+
+    pub(super) fn continuing(mut self, starting_code: &'a StartingCode<'a>) -> Self {
+        self.starting_code = Some(starting_code);
+        self
+    }
+
+    /// Chooses among a stack's lines, which come innermost first. If the first is in unedited starting
+    /// code, the mistake is more likely in the nearest caller that the learner has written.
+    pub(super) fn culprit(
+        &self,
+        lines: impl IntoIterator<Item = SourceLine<'a>>,
+    ) -> Option<Culprit<'a>> {
+        let mut lines = lines.into_iter().peekable();
+        let innermost = lines.next()?;
+
+        if lines.peek().is_some()
+            && let Some(provided) = self.starting_code
+            && provided.is_unedited(innermost.file)
+            && let Some(line) = lines.find(|it| !provided.has_line(it.file, it.number))
+        {
+            let callee = Some(innermost);
+            return Some(Culprit { line, callee });
+        }
+        Some(innermost.into())
+    }
+
+    pub(super) fn is_unedited(&self, file: &File) -> bool {
+        self.starting_code.is_some_and(|it| it.is_unedited(file))
+    }
+
+    /// Returns the first line of each file, in the order of the files' paths.
+    pub(super) fn first_lines(&self) -> Vec<SourceLine<'a>> {
+        let mut lines = Vec::from_iter(self.files.keys().filter_map(|name| self.line(name, 1)));
+        lines.sort_by_key(|line| &line.file.name);
+        lines
     }
 
     pub(super) fn line(&self, path: &str, number: usize) -> Option<SourceLine<'a>> {
@@ -148,6 +202,25 @@ impl SourceLine<'_> {
             path: format!("{}/{}", self.shown_dir, self.file.name),
             line: self.number,
             code: self.code(),
+        }
+    }
+}
+
+impl<'a> From<SourceLine<'a>> for Culprit<'a> {
+    fn from(line: SourceLine<'a>) -> Self {
+        Self { line, callee: None }
+    }
+}
+
+impl Culprit<'_> {
+    /// Adds the line of starting code that was reached, if there is one, to what happened.
+    pub(super) fn summary(self, what_happened: &str) -> String {
+        match self.callee {
+            Some(callee) => format!(
+                "{what_happened}\nin a call that reaches {callee}: {}",
+                callee.code()
+            ),
+            None => what_happened.into(),
         }
     }
 }

@@ -9,6 +9,7 @@ mod go;
 mod hang;
 mod learner_code;
 pub mod log_line;
+mod migration;
 mod node;
 mod plain;
 mod python;
@@ -68,7 +69,7 @@ impl<'a> Output<'a> {
 
     /// Returns where a service waits or loops, given the stacks of all its threads.
     pub(crate) fn hang(&self, cpu: CpuUse) -> Option<Trace> {
-        hang::most_suspect(&self.stacks(cpu), cpu)
+        hang::most_suspect(&self.stacks(cpu), cpu, self.code)
     }
 
     /// Returns whether a thread loops, or waits for something other than input or a timer.

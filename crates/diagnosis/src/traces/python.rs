@@ -4,7 +4,7 @@ use super::error::Reported;
 use backlings_judge::CpuUse;
 
 use super::hang::{Activity, MAX_STACKS, Role, Stack};
-use super::learner_code::{LearnerCode, SourceLine, parse};
+use super::learner_code::{Culprit, LearnerCode, SourceLine, parse};
 
 const TRACEBACK_HEADING: &str = "Traceback (most recent call last):";
 const STACK_HEADING: &str = " (most recent call first):";
@@ -88,7 +88,9 @@ pub(super) fn errors<'a>(lines: &[&str], code: &LearnerCode<'a>) -> Vec<Reported
     // Gunicorn raises this after a worker has reported the real error.
     errors.retain(|error| !error.summary.starts_with("gunicorn.errors.HaltServer"));
     if let Some(last) = errors.last_mut() {
-        last.line = view_function(&last.summary, code).or(last.line);
+        last.line = view_function(&last.summary, code)
+            .map(Culprit::from)
+            .or(last.line);
     }
 
     errors.extend(lines.iter().filter_map(|line| warning(line, code)));
@@ -112,8 +114,9 @@ fn exceptions<'a>(lines: &[&str], code: &LearnerCode<'a>) -> Vec<Reported<'a>> {
         } else if let Some(call) = Call::parse(line) {
             calls.push(call);
         } else if !calls.is_empty() && names_exception(line) {
-            let innermost = calls.drain(..).rev().find_map(|call| call.locate(code));
-            let mut exception = Reported::error(&code.shorten_paths(line), innermost);
+            let stack = calls.drain(..).rev().filter_map(|call| call.locate(code));
+            let mut exception =
+                Reported::error_in_stack(&code.shorten_paths(line), code.culprit(stack));
             if is_chained && let Some(cause) = exceptions.pop() {
                 exception = chain(cause, exception);
             }
@@ -149,7 +152,7 @@ fn view_function<'a>(line: &str, code: &LearnerCode<'a>) -> Option<SourceLine<'a
 /// own business.
 fn chain<'a>(cause: Reported<'a>, mut effect: Reported<'a>) -> Reported<'a> {
     match (cause.line, effect.line) {
-        (Some(line), Some(_)) => {
+        (Some(Culprit { line, .. }), Some(_)) => {
             let origin = match cause.summary.split_once('\n') {
                 Some((_, earlier_origin)) => earlier_origin.into(),
                 None => format!("while handling {} (at {line})", cause.summary),

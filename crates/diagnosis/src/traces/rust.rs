@@ -36,22 +36,21 @@ fn panic<'a>(block: &[&str], code: &LearnerCode<'a>) -> Option<Reported<'a>> {
     };
 
     let backtrace = rest.iter().filter_map(|line| frame_location(line));
-    let mut locations = [panic_location(heading)?].into_iter().chain(backtrace);
+    let locations = [panic_location(heading)?].into_iter().chain(backtrace);
+    let located = locations.filter_map(|location| code.locate(location));
+
     let functions = rest.iter().filter_map(|line| frame_function(line));
-    let source = locations
-        .find_map(|location| code.locate(location))
-        .or_else(|| {
-            functions
-                .take(MAX_FRAMES)
-                .find_map(|it| definition(it, code))
-        });
+    let defined = functions
+        .take(MAX_FRAMES)
+        .filter_map(|it| definition(it, code));
+    let source = code.culprit(located.chain(defined));
 
     // Nothing marks the end of a message, but `assert_eq!` indents its values.
     let mut summary = format!("panicked: {message}");
     for line in rest.iter().take(2).take_while(|line| line.starts_with(' ')) {
         summary.extend(["\n", line]);
     }
-    Some(Reported::error(&summary, source))
+    Some(Reported::error_in_stack(&summary, source))
 }
 
 /// Puts an error from anyhow, which lists its causes below it, on one line.

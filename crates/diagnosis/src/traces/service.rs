@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use backlings_judge::markers;
 use backlings_judge::{CpuUse, Failure, Section, SectionKind, Trace, Wait};
 
-use super::{LearnerCode, Output, without_stacks};
+use super::{LearnerCode, Output, migration, without_stacks};
 use crate::project::Project;
 
 /// How much of a log the details keep, once the error has been found.
@@ -32,7 +32,7 @@ const OTHER_CONNECTION_NOTE: &str = "Note:     The logged error may come from a 
 
 /// Fills in the failure's trace, and shortens its details to what a person would read.
 pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
-    let code = LearnerCode::new(&project.dir, &project.shown_dir, project.files);
+    let code = LearnerCode::of_project(project);
     let report = Report {
         message: &failure.message,
         sections: failure.sections(),
@@ -41,6 +41,10 @@ pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
     };
 
     let mut trace = report.trace();
+    if let Some(trace) = &mut trace {
+        migration::name_file(trace, &report.text(SectionKind::Log), &code);
+    }
+
     let mut details = report.shortened();
     if let Some(found) = &trace
         && report.is_from_other_connection(found)
@@ -58,7 +62,7 @@ pub(crate) fn interpret_wait(wait: &mut Wait, project: &Project<'_>) {
     let (Some(cpu), Some(stacks)) = (wait.cpu_use, wait.stacks.take()) else {
         return;
     };
-    let code = LearnerCode::new(&project.dir, &project.shown_dir, project.files);
+    let code = LearnerCode::of_project(project);
     wait.trace = Output::new(&stacks, &code).hang(cpu);
 }
 

@@ -8,6 +8,7 @@ use backlings_judge::CpuUse;
 use backlings_judge::Trace;
 
 use super::{LearnerCode, Output};
+use crate::starting_code::StartingCode;
 
 fn sample(name: &str) -> String {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/traces/samples");
@@ -47,6 +48,36 @@ fn finds_the_error_and_the_learners_innermost_line() {
 
         assert!(trace.summary.starts_with(summary), "{name}: {trace:?}");
         assert!(trace.frame.expect(name).code.starts_with(code), "{name}");
+    }
+}
+
+#[test]
+fn a_frame_in_unedited_starting_code_gives_way_to_the_learners_nearest_caller() {
+    const LOG: &str = "Traceback (most recent call last):
+  File \"/app/api.py\", line 2, in update
+  File \"/app/api.py\", line 1, in save
+  File \"/app/db.py\", line 1, in transaction
+KeyError: 'id'";
+    let provided = [
+        File::new("api.py", "save()\n"),
+        File::new("db.py", "begin()\n"),
+    ];
+    let starting_code = StartingCode::with_files(&provided);
+
+    for (api, db, expected) in [
+        ("save()\ntouch()\n", "begin()\r\n", "touch()"),
+        ("save()\ntouch()\n", "begin()\nend()\n", "begin()"),
+    ] {
+        let files = [File::new("api.py", api), File::new("db.py", db)];
+        let code = LearnerCode::new(Path::new("/app"), "app", &files).continuing(&starting_code);
+
+        let trace = Output::new(LOG, &code).error().unwrap();
+
+        assert_eq!(trace.frame.unwrap().code, expected);
+        assert_eq!(
+            trace.summary.ends_with("db.py:1: begin()"),
+            expected == "touch()"
+        );
     }
 }
 

@@ -3,13 +3,15 @@
 use std::path::Path;
 
 use backlings_base::supervise::git;
-use backlings_course::Exercise;
-use backlings_course::project::ticket::REGRESSION_TEST;
+use backlings_course::project::ticket::{REGRESSION_TEST, is_test};
+use backlings_course::{Exercise, File};
 
 use super::stage_tests::test_only;
 use crate::project::exercise::StageRequest;
 use crate::project::service::{Service, learner_tests};
-use crate::{Judge, JudgeError, TestFilter, Verdict};
+use crate::{Judge, JudgeError, TestFilter, Verdict, VerdictKind};
+
+const BEFORE_FIX: &str = "Until the bug is fixed, your test should fail with the reported symptom.";
 
 /// Returns a note if the learner's repository is in a state in which the files may not be the ones
 /// that they mean to test.
@@ -42,8 +44,9 @@ fn is_detached(repository: &Path) -> bool {
     name.is_ok_and(|name| name.trim_ascii() == b"HEAD")
 }
 
-/// Tests the fix and, if it works, the learner's regression test. That takes longer, because their
-/// tests have to be built, and it may need another previous revision.
+/// Tests the fix, and then the learner's regression test if the fix works or they have written the test
+/// first. That takes longer, because their tests have to be built, and it may need another previous
+/// revision.
 pub(crate) fn test(
     request: &StageRequest<'_>,
     service: &mut Service,
@@ -54,10 +57,15 @@ pub(crate) fn test(
         among: request.judge.plan.filter.clone().map(Box::new),
     };
     test_only(request, fix, service, verdict)?;
-    if verdict.passed() {
-        learner_tests::prepare(request, service, verdict)?;
+
+    let is_before_fix = verdict.kind == VerdictKind::TestsFailed && has_own_test(request)?;
+    if !verdict.passed() && !is_before_fix {
+        return Ok(());
     }
-    if !verdict.passed() {
+
+    learner_tests::prepare(request, service, verdict)?;
+    if verdict.kind == VerdictKind::CompileFailed {
+        verdict.failures.clear();
         return Ok(());
     }
 
@@ -66,7 +74,36 @@ pub(crate) fn test(
     let regression = TestFilter::Contains(REGRESSION_TEST.into());
     test_only(request, regression, service, &mut result)?;
 
+    // The learner's own test shows them the steps, which the ticket's tests keep to themselves.
+    if is_before_fix && let Some(failure) = result.failures.first() {
+        verdict.first_shown = Some(failure.test.clone());
+        verdict.notes.push(BEFORE_FIX.into());
+    }
     verdict.run += result.run;
     verdict.append(result);
     Ok(())
+}
+
+/// Returns whether a learner has added or changed a test. A wrong answer is judged without its test, so
+/// that its record applies whether or not a learner has written one.
+fn has_own_test(request: &StageRequest<'_>) -> Result<bool, JudgeError> {
+    if request.judge.stage_starts.is_none() {
+        return Ok(false);
+    }
+
+    let original = request.course.stub(request.exercise)?;
+    let mut files = request.sources.files.iter();
+    Ok(files.any(|file| changes_tests(original.iter().find(|it| it.name == file.name), file)))
+}
+
+fn changes_tests(original: Option<&File>, file: &File) -> bool {
+    let before = original.map(File::text).unwrap_or_default();
+    let after = file.text();
+    if is_test(file) {
+        return !before.lines().eq(after.lines());
+    }
+
+    // Rust's unit tests are next to the code, under `#[test]` or `#[tokio::test]`.
+    let count_tests = |text: &str| text.matches("test]").count();
+    file.name.ends_with(".rs") && count_tests(&after) > count_tests(&before)
 }
