@@ -7,6 +7,7 @@ use backlings_course::project::Stack;
 use backlings_progress::PartNumber;
 use backlings_workspace::reading::SolutionAccess;
 
+use super::measurements::Measurements;
 use super::{Chapter, CodeOffers, Judged, Notice};
 
 /// The state of the current exercise. Arriving at an exercise replaces all of it.
@@ -20,6 +21,7 @@ pub(crate) struct Current {
     pub(crate) is_postponed: bool,
     pub(crate) read_error: Option<Notice>,
     pub(crate) verdict: Option<Arc<Judged>>,
+    pub(crate) measurements: Measurements,
     /// A passing verdict that arrived while the previous exercise's pass screen was still open.
     pub(super) held: Option<Arc<Judged>>,
     /// The number of the part whose pass screen is open.

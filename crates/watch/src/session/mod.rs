@@ -13,6 +13,7 @@ mod inspect;
 mod interview;
 mod layout;
 mod list;
+mod measurements;
 mod moving;
 mod opening;
 mod own_main;

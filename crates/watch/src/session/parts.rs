@@ -122,6 +122,7 @@ impl Session {
             return Vec::new();
         };
 
+        self.current.measurements.add(&judged.verdict);
         self.pass_parts(&judged.verdict);
         // The earlier failure has been fixed, and the next part has no result yet.
         self.current.verdict = None;

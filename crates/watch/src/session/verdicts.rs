@@ -129,7 +129,12 @@ impl Session {
     }
 
     /// Shows a verdict for the current exercise, and has it recorded.
-    fn accept(&mut self, judged: Arc<Judged>) -> Vec<Effect> {
+    fn accept(&mut self, mut judged: Arc<Judged>) -> Vec<Effect> {
+        self.current.measurements.add(&judged.verdict);
+        if let Some(verdict) = self.current.measurements.annotate(&judged.verdict) {
+            Arc::make_mut(&mut judged).verdict = verdict;
+        }
+
         let item = self.current.item;
         let follows_save = self.current.has_new_save;
         self.current.has_new_save = false;

@@ -31,6 +31,8 @@ pub(super) fn lines(session: &Session, rows: usize) -> Option<Vec<String>> {
 
     if session.is_confirming_part() {
         lines.extend(status(session).map(|it| style.paint(Tone::Dim, format!("  {it}"))));
+    } else {
+        lines.extend(task::measurement(session));
     }
 
     let next_up = format!(

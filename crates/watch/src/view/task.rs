@@ -2,7 +2,7 @@
 
 use backlings_base::text;
 use backlings_ui::markdown::{self, preview};
-use backlings_ui::{Mark, Tone, invocation};
+use backlings_ui::{Mark, Style, Tone, invocation, sanitize};
 
 use super::file;
 use super::key_row::{self, Rows};
@@ -13,6 +13,7 @@ use crate::session::{Chapter, Kind, Notice, Session};
 pub(super) fn opening(session: &Session, offers: &[Notice], rows: usize) -> Vec<String> {
     let mut above = Rows::default();
     above.lines.push(headline(session));
+    above.lines.extend(measurement(session));
     for offer in offers {
         above.add(session, offer);
     }
@@ -24,6 +25,18 @@ pub(super) fn opening(session: &Session, offers: &[Notice], rows: usize) -> Vec<
     }
 
     with_statement(session, above, rows)
+}
+
+/// Renders a performance ticket's latest figures, for a screen that has no verdict.
+pub(super) fn measurement(session: &Session) -> Vec<String> {
+    let Some(sentence) = session.current.measurements.sentence() else {
+        return Vec::new();
+    };
+
+    let sentence = sanitize::one_line(&sentence, &Style::plain());
+    session
+        .style
+        .marked(Mark::Attention, &sentence, session.size.width)
 }
 
 /// Renders one row, which also has the status of a run, so that the statement doesn't move.

@@ -199,6 +199,26 @@ fn an_untouched_stub_is_not_started() {
 }
 
 #[test]
+fn a_score_is_shown_before_the_first_edit_and_then_next_to_the_previous_one() {
+    let measure = |play: &mut TestSession, code: &str, score: &str| {
+        let mut result = verdict(VerdictKind::TestsFailed, code);
+        result.notes = vec![format!("Measured: a score of {score} now.")];
+        play.judgement(Some(result), Some(hash(code)));
+        play.screen()
+    };
+    let mut play = TestSession::new(&[false]);
+    play.event(Event::Untouched);
+
+    let screen = measure(&mut play, "original", "28.0");
+    assert!(screen.contains("Not started."), "{screen}");
+    assert!(screen.contains("of 28.0 now"), "{screen}");
+
+    play.event(Event::Saved);
+    let screen = measure(&mut play, "faster", "12.2");
+    assert!(screen.contains("of 12.2 (was 28.0) now"), "{screen}");
+}
+
+#[test]
 fn an_environment_error_replaces_the_not_started_screen() {
     let mut play = TestSession::new(&[false]);
     play.event(Event::Untouched);
