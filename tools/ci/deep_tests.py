@@ -188,6 +188,11 @@ DEEP_TESTS = (
         uses=("kit/projects/conduit-system/*",),
     ),
     DeepTest("deep_worker_role", owns=("kit/projects/conduit-system/src/serve.rs",)),
+    DeepTest(
+        "deep_killed_replica",
+        owns=("kit/projects/conduit-system/src/supervised.rs", "*/subprocess/src/orphans.rs"),
+    ),
+    DeepTest("deep_pasted_commands", owns=("*/serving/paste.py",), runs_in_ci=False),
     DeepTest("deep_references"),
     DeepTest("deep_first_conduit_stage"),
     DeepTest("deep_variant_of_httpd", owns=("*/variants/httpd_*", "exercises/*/httpd_*/tests.rs")),

@@ -29,6 +29,9 @@ pub struct Options {
     /// port [default: 8080, or $PORT for a project]
     #[arg(long, short, value_name = "PORT")]
     port: Option<u16>,
+    /// Create no sample data, so that the service starts as it does in a test
+    #[arg(long)]
+    empty: bool,
 }
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
@@ -57,6 +60,7 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
 
     let session = Session {
         port,
+        is_empty: options.empty,
         judge,
         workspace: context.workspace,
         course: Arc::new(context.course),

@@ -84,6 +84,67 @@ fn serve_looks_for_the_service_on_host() {
     terminal.wait_for_text(&format!("Serving counter at http://{address}"));
 }
 
+const SAMPLES: &str = r#"
+[[project.sample]]
+from = "one"
+post = { path = "/users", json = "{}" }
+variable = { name = "ADA", header = "Token: {/token}" }
+
+[[project.sample]]
+from = "two"
+post = { path = "/notes", header = "ADA", json = "{}" }
+variable = { name = "NOTE", value = "{url}/notes/{/id}" }
+"#;
+
+fn created(body: &str) -> String {
+    format!(
+        "HTTP/1.0 201 Created\r\nContent-Length: {}\r\n\r\n{body}",
+        body.len()
+    )
+}
+
+#[test]
+fn the_variables_of_the_sample_data_still_work_after_a_save() {
+    let project = project_with(SAMPLES);
+    let (terminal, service) = serve(&project, "two");
+    terminal.set_size(300, 100);
+    let address = service.local_addr().unwrap();
+
+    respond_once(&service, &created(r#"{"token": "first"}"#));
+    let request = respond_once(&service, &created(r#"{"id": "a"}"#));
+    assert_has(&request, "Token: first");
+    let screen = terminal.wait_for_text(&format!("NOTE=http://{address}/notes/a"));
+    let (_, rest) = screen.split_once("ADA=@").unwrap();
+    let header_file = rest.lines().next().unwrap().trim_end();
+
+    drop(service);
+    write(&project.own("notes.txt"), "This save restarts the service.");
+    terminal.wait_for("a restart", |screen| {
+        screen.matches("bind http").count() == 2
+    });
+    let service = TcpListener::bind(address).unwrap();
+    respond_once(&service, &created(r#"{"token": "second"}"#));
+    respond_once(&service, &created(r#"{"id": "a"}"#));
+
+    terminal.wait_for_text("still work");
+    assert_eq!(fs::read_to_string(header_file).unwrap(), "Token: second\n");
+}
+
+#[test]
+fn sample_data_that_the_service_cannot_create_yet_is_left_out() {
+    let project = project_with(SAMPLES);
+    let (terminal, service) = serve(&project, "two");
+
+    respond_once(&service, &created(r#"{"token": "first"}"#));
+    respond_once(
+        &service,
+        "HTTP/1.0 404 Not Found\r\nContent-Length: 0\r\n\r\n",
+    );
+
+    let screen = terminal.wait_for_text("ADA=@");
+    assert_has(&screen, "POST /notes returned 404");
+}
+
 #[test]
 fn serve_says_where_a_relative_path_starts() {
     let project = project_with("");

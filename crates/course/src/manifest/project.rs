@@ -40,6 +40,9 @@ pub struct Project {
     client: Option<String>,
     pub web_client: Option<WebClient>,
     pub monitoring: Option<Monitoring>,
+    /// What `serve` creates and defines for the statements' commands, in this order.
+    #[serde(default, rename = "sample")]
+    pub samples: Vec<Sample>,
 }
 
 impl Project {
@@ -94,7 +97,7 @@ impl Project {
         Some(command.replace("{port}", &address.port().to_string()))
     }
 
-    /// Returns the mistakes in `web_client` and `monitoring`.
+    /// Returns the mistakes in `web_client`, `monitoring` and `sample`.
     pub(crate) fn serving_errors(&self, is_exercise: impl Fn(&String) -> bool) -> Vec<String> {
         let mut settings = Vec::new();
         if let Some(client) = &self.web_client {
@@ -119,8 +122,52 @@ impl Project {
                 ));
             }
         }
+
+        for Sample { from, .. } in self.samples.iter().filter(|it| !is_exercise(&it.from)) {
+            errors.push(format!(
+                "project \"{}\": a `sample` starts from the unknown stage \"{from}\"",
+                self.name
+            ));
+        }
         errors
     }
+}
+
+/// A request that creates sample data, a shell variable, or both.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Sample {
+    /// The first stage that has it.
+    pub from: String,
+    pub post: Option<SampleRequest>,
+    pub variable: Option<SampleVariable>,
+}
+
+/// A POST request to the learner's service.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SampleRequest {
+    pub path: String,
+    /// The name of an earlier variable, whose header the request has.
+    pub header: Option<String>,
+    #[serde(default)]
+    pub json: String,
+}
+
+/// A shell variable. In its text, `{url}` is the service's URL, and a JSON pointer such as
+/// `{/user/token}` is a value from the response.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(untagged, deny_unknown_fields)]
+pub enum SampleVariable {
+    Value {
+        name: String,
+        value: String,
+    },
+    /// An HTTP header, for `curl -H`.
+    Header {
+        name: String,
+        header: String,
+    },
 }
 
 /// A web client: static files that call the service's API.

@@ -2,7 +2,7 @@
 
 use crate::{Course, CourseError, Exercise, File};
 
-pub use crate::manifest::project::{Monitoring, WebClient};
+pub use crate::manifest::project::{Monitoring, Sample, SampleRequest, SampleVariable, WebClient};
 
 impl WebClient {
     pub const INDEX: &str = "index.html";
@@ -33,6 +33,19 @@ impl Course {
     pub fn monitoring(&self, stage: &Exercise) -> Option<&Monitoring> {
         let monitoring = self.project_of(stage)?.monitoring.as_ref();
         monitoring.filter(|it| self.is_at_or_after(stage, &it.from))
+    }
+
+    /// Returns the sample data that `serve` creates for a stage. A ticket has none, because finding the
+    /// data that reproduces its bug is part of the task.
+    pub fn samples(&self, stage: &Exercise) -> Vec<&Sample> {
+        let Some(project) = self.project_of(stage).filter(|_| stage.is_stage()) else {
+            return Vec::new();
+        };
+
+        let samples = project.samples.iter();
+        samples
+            .filter(|sample| self.is_at_or_after(stage, &sample.from))
+            .collect()
     }
 
     fn is_at_or_after(&self, stage: &Exercise, first: &str) -> bool {

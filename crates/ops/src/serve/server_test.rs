@@ -16,6 +16,8 @@ use super::limits::server_limits;
 
 /// Names the file in which a stage's system can list the ports for Prometheus to scrape.
 const SCRAPE_PORTS_VARIABLE: &str = "BACKLINGS_SCRAPE_PORTS";
+/// Names the file in which a stage's system can define variables and functions for the learner's shell.
+const DEFINITIONS_VARIABLE: &str = "BACKLINGS_SHELL_DEFINITIONS";
 
 /// Runs a server until it exits or is canceled, and passes each line that it prints to `print`.
 pub fn run_server_test(
@@ -42,6 +44,8 @@ pub fn run_server_test(
     set_env(&mut env, PORT_VARIABLE, port.to_string());
     let scrape_ports = scrape_ports_file(judge, port)?;
     set_env(&mut env, SCRAPE_PORTS_VARIABLE, &scrape_ports);
+    let definitions = definitions_file(judge, port)?;
+    set_env(&mut env, DEFINITIONS_VARIABLE, &definitions);
     if let Some(data) = &data {
         set_env(&mut env, "CARGO_MANIFEST_DIR", data);
     }
@@ -94,8 +98,8 @@ pub fn run_server_test(
     });
 
     fs::remove_file(&job.program).log_error("removing the server's binary");
-    if scrape_ports.exists() {
-        fs::remove_file(scrape_ports).log_error("removing the list of ports to scrape");
+    for file in [scrape_ports, definitions].iter().filter(|it| it.exists()) {
+        fs::remove_file(file).log_error("removing a file that the server wrote");
     }
 
     outages.check()?;
@@ -115,6 +119,16 @@ pub fn scrape_ports(judge: &Judge, port: u16) -> Result<Vec<u16>, JudgeError> {
 
 fn scrape_ports_file(judge: &Judge, port: u16) -> Result<PathBuf, JudgeError> {
     Ok(judge.cache_dir("serve")?.join(format!("scrape-{port}")))
+}
+
+/// Returns the lines that the system on `port` has for the learner's shell.
+pub fn shell_definitions(judge: &Judge, port: u16) -> Result<Vec<String>, JudgeError> {
+    let text = fs::read_to_string(definitions_file(judge, port)?).unwrap_or_default();
+    Ok(text.lines().map(String::from).collect())
+}
+
+fn definitions_file(judge: &Judge, port: u16) -> Result<PathBuf, JudgeError> {
+    Ok(judge.cache_dir("serve")?.join(format!("shell-{port}")))
 }
 
 /// Who is writing to stdout.

@@ -5,6 +5,7 @@ mod http;
 mod lab;
 mod monitoring;
 mod saves;
+mod variables;
 mod web_client;
 
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
@@ -16,6 +17,7 @@ use anyhow::Context as _;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::{Cancel, ExitKind, LimitExceeded, Termination};
 use backlings_course::project::config::{CONFIG, ProjectConfig};
+use backlings_course::project::serving::Sample;
 use backlings_course::{Course, Exercise, PORT_VARIABLE, ServerTest, Utility};
 use backlings_diagnosis::BlockedWrites;
 use backlings_judge::project::ShellSettings;
@@ -23,7 +25,8 @@ use backlings_judge::{
     Judge, JudgeError, Overrides, ServerBuild, Service, Sources, Verdict, project, server,
 };
 use backlings_ops::serve::{
-    invalid_port, own_host, run_server_test, run_service, system_stage, temporary_data_dir,
+    invalid_port, own_data_dir, own_host, run_server_test, run_service, system_stage,
+    temporary_data_dir,
 };
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, Viewport};
@@ -33,6 +36,7 @@ use backlings_workspace::{Workspace, files};
 use crate::workspace_guard::WorkspaceGuard;
 use monitoring::Monitor;
 use saves::Saves;
+use variables::Variables;
 
 /// How often to check for Ctrl-C while waiting for a save.
 pub const QUIT_INTERVAL: Duration = Duration::from_millis(50);
@@ -80,6 +84,8 @@ pub struct Session {
     pub exercise: Exercise,
     pub judge: Judge,
     pub port: u16,
+    /// Whether to leave out the sample data.
+    pub is_empty: bool,
     pub quit: Cancel,
     pub style: Style,
 }
@@ -96,6 +102,7 @@ struct Sidecars<'a> {
     monitor: Option<Monitor<'a>>,
     /// Tells a lab where the learner's files and the pager are.
     lab_env: Overrides,
+    variables: Variables,
 }
 
 /// The thread that supervises a server. Dropping this stops the server and waits until it is gone.
@@ -241,6 +248,7 @@ impl Session {
             web_client_port: client.transpose().context("cannot start the web client")?,
             monitor: monitor.transpose().context("cannot listen for alerts")?,
             lab_env: lab::prepare(self)?,
+            variables: Variables::default(),
         })
     }
 
@@ -283,10 +291,20 @@ impl Session {
 
             self.status(Mark::Passed, &announcement);
             self.announce_clients(address, sidecars);
+            sidecars.variables.announce(self, address, stop);
             if let Some(monitor) = &sidecars.monitor {
                 monitor.run(stop);
             }
         });
+    }
+
+    /// Returns the sample data to create. A data directory of the learner's own gets none, because every
+    /// restart would add more.
+    fn samples(&self) -> Vec<&Sample> {
+        if self.is_empty || own_data_dir().is_some() {
+            return Vec::new();
+        }
+        self.course.samples(&self.exercise)
     }
 
     /// Says how to connect to a project's service.
@@ -403,7 +421,7 @@ impl Session {
             && project.may_use("DATA_DIR")
         {
             let dir = self.workspace.display_path(&dir);
-            message += &format!(" DATA_DIR is {dir}, which starts empty.");
+            message += &format!(" DATA_DIR is {dir}, which every restart clears.");
         }
         message
     }

@@ -7,7 +7,8 @@ use std::{env, thread};
 use amqpbed::{Broker, Event, Step};
 use blackbox::{Database, Launch, ServerUrl};
 use conduit_system::{
-    Controls, Supervised, Traffic, main_port, nearby_port, open_main_port, print_as, print_log,
+    Controls, Supervised, Traffic, define_for_shell, main_port, nearby_port, open_main_port,
+    print_as, print_log,
 };
 
 use crate::payments_api::SERVICE_TOKEN;
@@ -19,6 +20,13 @@ use crate::standby::Standby;
 const PROCESSING_TIME: Duration = Duration::from_secs(5);
 
 const HIDDEN_PATHS: &[&str] = &["/ready", "/health", "/metrics"];
+
+/// The shell functions that the statements' examples call.
+const FUNCTIONS: &str = r#"pay() { curl -X PUT $PAYMENTS/payments/$1 -H "$SERVICE" --json '{"payment": {
+"payer": "bob", "payee": "alice", "amount": '$2', "paymentMethod": "'$3'"}}'; }
+payout() { curl -X PUT $PAYMENTS/payouts/$1 -H "$SERVICE" --json '{"payout": {
+"account": "alice", "amount": '$2'}}'; }
+"#;
 
 /// The servers that Conduit's database is on.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -91,16 +99,14 @@ pub fn serve(layout: Layout, variables: &[(&str, String)]) {
     if let Some(url) = database.redis_url() {
         print_client("cache", &url);
     }
-    println!("The databases start empty, also after a save.");
+    println!("A save clears the databases.");
     println!("A process that exits is restarted. Its URL stays the same.");
     let paths = HIDDEN_PATHS.join(", ");
-    println!("Log lines for {paths} and simulated users are hidden.");
-    println!("In another terminal, try:\n");
-    println!("API={url}/api");
-    println!("PAYMENTS={payments_url}");
-    println!("SERVICE='Authorization: Bearer {SERVICE_TOKEN}'");
-    println!("curl $PAYMENTS/payments/tip-1 -H \"$SERVICE\"\n");
+    println!("Log lines for {paths} and simulated users are hidden.\n");
     controls.print_usage();
+    define_for_shell(&format!(
+        "PAYMENTS={payments_url}\nSERVICE='Authorization: Bearer {SERVICE_TOKEN}'\n{FUNCTIONS}"
+    ));
 
     let replicas = ..2;
     let balancer = open_main_port(&processes[replicas]);

@@ -21,6 +21,6 @@ pub use in_flight::InFlight;
 pub use output::{print_as, print_log, printing};
 pub use processes::{default_worker, is_starting, replica, worker};
 pub use requests::{article_path, edit, new_comment};
-pub use serve::{Layout, main_port, nearby_port, open_main_port, serve};
+pub use serve::{Layout, define_for_shell, main_port, nearby_port, open_main_port, serve};
 pub use supervised::Supervised;
 pub use traffic::Traffic;

@@ -82,7 +82,7 @@ pub fn serve(layout: Layout) {
         println!("{name:14} http://127.0.0.1:{port}  (PID {pid})");
     }
     println!("These URLs forward to the processes, which get a new PORT at each start.");
-    println!("The database starts empty, also after a save.");
+    println!("A save clears the database.");
     println!("{}", ServerUrl::client_command(&database.url()));
     if let Some(url) = database.redis_url() {
         println!("{}", ServerUrl::client_command(&url));
@@ -92,6 +92,17 @@ pub fn serve(layout: Layout) {
         println!("Log lines for {paths} and simulated users are hidden.\n");
         controls.print_usage();
     }
+
+    let variables: &[&str] = match layout {
+        Layout::OneReplica => &[],
+        Layout::MixedVersions => &["OLD", "NEW"],
+        _ => &["A", "B"],
+    };
+    let assignments = variables
+        .iter()
+        .zip(&processes)
+        .map(|(name, process)| format!("{name}=http://{}\n", process.entrance.address()));
+    define_for_shell(&String::from_iter(assignments));
 
     let balancer = open_main_port(&processes[replicas]);
     let (replica_processes, workers) = processes.split_at_mut(replicas.end);
@@ -142,9 +153,21 @@ pub fn open_main_port(replicas: &[Supervised<'_>]) -> Balancer {
 
 /// Tells backlings which `replicas` Prometheus should scrape.
 pub(crate) fn list_scrape_ports(replicas: &[Supervised<'_>]) {
-    if let Some(path) = env::var_os("BACKLINGS_SCRAPE_PORTS") {
-        let line = |it: &Supervised| format!("{}\n", it.entrance.address().port());
-        fs::write(&path, String::from_iter(replicas.iter().map(line)))
+    let line = |it: &Supervised| format!("{}\n", it.entrance.address().port());
+    let ports = String::from_iter(replicas.iter().map(line));
+    write_for_backlings("BACKLINGS_SCRAPE_PORTS", &ports);
+}
+
+/// Has backlings print `lines` with the variables that the learner pastes into their shell. Call this
+/// before the main port opens.
+pub fn define_for_shell(lines: &str) {
+    write_for_backlings("BACKLINGS_SHELL_DEFINITIONS", lines);
+}
+
+/// Writes the file that the environment variable names.
+fn write_for_backlings(variable: &str, text: &str) {
+    if let Some(path) = env::var_os(variable) {
+        fs::write(&path, text)
             .unwrap_or_else(|error| panic!("can't write {}: {error}", path.display()));
     }
 }

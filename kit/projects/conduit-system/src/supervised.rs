@@ -4,7 +4,7 @@ use std::env;
 use std::num::NonZeroU16;
 use std::time::Duration;
 
-use blackbox::{Launch, Service};
+use blackbox::{Launch, Service, kill_descendants_on_exit};
 use testbed::balancer::Balancer;
 
 use crate::print_as;
@@ -35,7 +35,7 @@ impl<'a> Supervised<'a> {
         }
         let process = Self {
             name,
-            service: launch.clone().start(),
+            service: start(&launch),
             launch,
             entrance: Balancer::start_on(port).unwrap_or_else(|_| Balancer::start()),
             balancer,
@@ -74,7 +74,7 @@ impl<'a> Supervised<'a> {
     pub fn replace_if_exited(&mut self) {
         if let Some(status) = self.service.wait_for_exit(Duration::ZERO) {
             print_as(self.name, &format!("exited ({status})"));
-            self.service = self.launch.clone().start();
+            self.service = start(&self.launch);
             self.register();
             print_as(
                 self.name,
@@ -82,4 +82,11 @@ impl<'a> Supervised<'a> {
             );
         }
     }
+}
+
+/// Starts a process that `kill -9` takes down as a whole.
+fn start(launch: &Launch) -> Service {
+    let service = launch.clone().start();
+    kill_descendants_on_exit(service.pid());
+    service
 }

@@ -100,7 +100,7 @@ pub use session::{Rows, Session};
 pub use subprocess::report::{log_section, section};
 pub use subprocess::{
     EVENTS_VARIABLE, EXPECTED_STATE, PATIENCE, Port, STARTUP_LIMIT, Signal, TempDir, Wait,
-    is_linux, lock, poll, poll_for, project_dir, record_received,
+    is_linux, kill_descendants_on_exit, lock, poll, poll_for, project_dir, record_received,
 };
 
 /// Calls `work(0)` to `work(threads - 1)` at the same time, and returns the results in that order.

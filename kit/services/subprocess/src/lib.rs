@@ -43,6 +43,7 @@
 mod inspection;
 mod lease;
 mod log;
+mod orphans;
 mod poll;
 mod pool;
 mod port;
@@ -67,6 +68,7 @@ use std::time::Duration;
 
 pub use lease::{Lease, Leases};
 pub use log::{Listener, Log};
+pub use orphans::kill_descendants_on_exit;
 pub use poll::{EXPECTED_STATE, awaited, poll, poll_for, poll_silently};
 pub use pool::Pool;
 pub use port::Port;

@@ -1,10 +1,10 @@
-//! Uses the references in Chromium, and gets paged by a real Prometheus and Alertmanager.
+//! Uses the references in Chromium and from a shell, and gets paged by a real Prometheus and Alertmanager.
 
 use std::fs;
 use std::net::TcpStream;
 use std::process::Command;
 
-use rustix::process::Signal;
+use rustix::process::{Pid, Signal, kill_process};
 
 use super::{address_after, call};
 use crate::support::browser::browser;
@@ -21,7 +21,7 @@ fn workspace() -> TestProject {
 
 /// Runs `serve` in a terminal so tall that nothing scrolls away.
 fn serve(project: &TestProject, stage: &str, server_path: &str) -> Terminal {
-    let mut command = project.command(&["serve", stage, "--port=0"]);
+    let mut command = project.command(&["serve", stage, "--port=0", "--empty"]);
     command.env("BACKLINGS_SERVER_PATH", server_path);
     command.env("BREAKER_COOLDOWN_MS", "1000");
     let terminal = Terminal::run(&project.workspace(), command);
@@ -77,6 +77,54 @@ fn deep_web_client_works_with_an_early_and_a_complete_service() {
         let output = script.arg(browser()).output().unwrap();
         assert!(output.status.success(), "{stage}: {}", stderr(&output));
     }
+}
+
+/// `BACKLINGS_PASTE_STAGES` is a regular expression that selects the stages.
+#[test]
+#[ignore = "deep tier"]
+fn deep_pasted_commands_work_against_the_references() {
+    let stages = std::env::var("BACKLINGS_PASTE_STAGES");
+    let stages = stages.unwrap_or("(conduit|chat|httpd|respd|gateway)_.*".into());
+    let project = workspace();
+    let backlings = with_servers(&project, &[]);
+
+    let mut script = Command::new("python3");
+    for (name, value) in backlings.get_envs() {
+        match value {
+            Some(value) => script.env(name, value),
+            None => script.env_remove(name),
+        };
+    }
+    script.args(["-c", include_str!("paste.py")]);
+    script.arg(backlings.get_program());
+    script.arg(env!("CARGO_MANIFEST_DIR"));
+    script.arg(project.workspace()).arg(stages);
+    assert!(script.status().unwrap().success());
+}
+
+#[test]
+#[ignore = "deep tier"]
+fn deep_killed_replica_drops_requests_until_its_lease_expires() {
+    let stage = "conduit_gateway";
+    let project = workspace();
+    project.succeed(&["solution", stage, "--spoil", "--take", "--language=python"]);
+    // The first build may take longer than a terminal waits.
+    let mut build = with_servers(&project, &["run", stage, "--test", "no_such_test"]);
+    build.output().unwrap();
+
+    let command = with_servers(&project, &["serve", stage, "--port=0"]);
+    let terminal = Terminal::run(&project.workspace(), command);
+    terminal.set_size(200, 1000);
+    terminal.wait_for_text("(replica B) is active");
+    let screen = terminal.wait_for_text("every request succeeds");
+
+    let (_, overview) = screen.split_once("replica B      http").unwrap();
+    let pid = overview.split(['(', ')']).nth(1).unwrap();
+    let pid = Pid::from_raw(pid.trim_start_matches("PID ").parse().unwrap());
+    kill_process(pid.unwrap(), Signal::KILL).unwrap();
+
+    let screen = terminal.wait_for_text("requests failed (502)");
+    assert!(!screen.contains("Parent changed"), "{screen}");
 }
 
 /// The command that reproduces a failed test of the worker sets `ROLE`.

@@ -79,7 +79,11 @@ pub(crate) fn for_tests(
     // Failures suggest `backlings serve` with this name, which must start the same code.
     let name = service.ticket.as_ref().unwrap_or(&stage.name);
     set_env(&mut overrides, STAGE_VARIABLE, name);
-    let serve = judge.invocation.command(&["serve", name]);
+    let mut serve = judge.invocation.command(&["serve", name]);
+    // A test creates its own users, whose names the sample data may have taken.
+    if service.ticket.is_none() && !course.samples(stage).is_empty() {
+        serve += " --empty";
+    }
     set_env(&mut overrides, "BACKLINGS_SERVE_COMMAND", serve);
 
     if let Some(test) = &service.test {

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 use std::{env, thread};
 
-use blackbox::{Companion, Database, Launch, ServerUrl, Signal};
+use blackbox::{Companion, Database, Launch, ServerUrl};
 use testbed::client;
 
 use super::{Gateway, Instances, Settings};
@@ -68,11 +68,7 @@ pub fn serve() {
         }
 
         for process in &mut processes {
-            if process.service.wait_for_exit(Duration::ZERO).is_some() {
-                // A pre-fork server's workers would outlive it, and hide the crash.
-                process.service.signal(Signal::Kill);
-                process.replace_if_exited();
-            }
+            process.replace_if_exited();
         }
     }
 }
@@ -130,7 +126,7 @@ fn print_overview(gateway: &Gateway, processes: &[Supervised<'_>], database: &Da
     }
     println!("{:14} {}", "registry", settings.registry_url());
     println!("{}", ServerUrl::client_command(&database.url()));
-    println!("The database starts empty, also after a save.");
+    println!("A save clears the database.");
     println!(
         "Stop a process with `kill PID`, or crash it with `kill -9 PID`. It is then replaced."
     );

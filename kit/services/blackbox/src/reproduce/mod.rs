@@ -23,6 +23,9 @@ const MAX_SETUP: usize = 1000;
 /// The port that `backlings serve` uses by default.
 const SERVE_PORT: u16 = 8080;
 
+/// Follows the variables that lead to a test's own servers.
+const FAULTS_REMARK: &str = ", and `serve` won't repeat any faults there";
+
 /// A test that has used a shared service.
 #[derive(Clone)]
 pub(crate) struct EarlierTest {
@@ -381,15 +384,17 @@ fn is_test_server(value: &OsStr) -> bool {
 
 /// Mentions the variables that a command can't reproduce, because `backlings serve` sets them.
 fn unset(launch: &Config) -> String {
-    let sentence = |start: &str, applies: fn(Option<&OsStr>) -> bool| {
+    let sentence = |start: &str, end: &str, applies: fn(Option<&OsStr>) -> bool| {
         let variables = launch.variables.iter();
         let selected = variables.filter(|(_, value)| applies(value.as_deref()));
         let names: Vec<&str> = selected.map(|(name, _)| name.as_str()).collect();
-        (!names.is_empty()).then(|| format!("{start} {}.", names.join(" and ")))
+        (!names.is_empty()).then(|| format!("{start} {}{end}.", names.join(" and ")))
     };
     let sentences = [
-        sentence("The test ran the service without", |value| value.is_none()),
-        sentence("The test set its own", |value| {
+        sentence("The test ran the service without", "", |value| {
+            value.is_none()
+        }),
+        sentence("The test set its own", FAULTS_REMARK, |value| {
             value.is_some_and(is_test_server)
         }),
     ];

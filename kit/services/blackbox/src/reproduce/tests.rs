@@ -112,7 +112,7 @@ fn replicas_get_variables_and_their_database_url_stays_secret() {
     }
     let text = instructions(&configs, Storage::Database, &transcript, Some(1)).inline();
     assert!(
-        text.starts_with("The test set its own DATABASE_URL.\n"),
+        text.starts_with("The test set its own DATABASE_URL, "),
         "{text}"
     );
     assert!(text.contains("`LIMIT=2 backlings serve"), "{text}");
