@@ -24,11 +24,16 @@ fn project_with(setting: &str) -> TestProject {
 
 /// Runs `serve` until it has announced the service. Returns the listener on the service's port.
 fn serve(project: &TestProject, stage: &str) -> (Terminal, TcpListener) {
+    let (terminal, service) = start(project, stage);
+    terminal.wait_for_text("Serving counter");
+    (terminal, service)
+}
+
+fn start(project: &TestProject, stage: &str) -> (Terminal, TcpListener) {
     let mut command = labs::command(project, &["serve", stage, "--port=0"]);
     command.env("BACKLINGS_ALLOWED_HOSTS", "a.invalid, https://B.invalid/,");
     let terminal = Terminal::run(&project.workspace(), command);
     let service = TcpListener::bind(address_after(&terminal, "bind")).unwrap();
-    terminal.wait_for_text("Serving counter");
     (terminal, service)
 }
 
@@ -106,7 +111,7 @@ fn created(body: &str) -> String {
 #[test]
 fn the_variables_of_the_sample_data_still_work_after_a_save() {
     let project = project_with(SAMPLES);
-    let (terminal, service) = serve(&project, "two");
+    let (terminal, service) = start(&project, "two");
     terminal.set_size(300, 100);
     let address = service.local_addr().unwrap();
 
@@ -133,7 +138,7 @@ fn the_variables_of_the_sample_data_still_work_after_a_save() {
 #[test]
 fn sample_data_that_the_service_cannot_create_yet_is_left_out() {
     let project = project_with(SAMPLES);
-    let (terminal, service) = serve(&project, "two");
+    let (terminal, service) = start(&project, "two");
 
     respond_once(&service, &created(r#"{"token": "first"}"#));
     respond_once(

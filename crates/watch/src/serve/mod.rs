@@ -36,7 +36,7 @@ use backlings_workspace::{Workspace, files};
 use crate::workspace_guard::WorkspaceGuard;
 use monitoring::Monitor;
 use saves::Saves;
-use variables::Variables;
+use variables::{Variables, create_samples};
 
 /// How often to check for Ctrl-C while waiting for a save.
 pub const QUIT_INTERVAL: Duration = Duration::from_millis(50);
@@ -289,9 +289,15 @@ impl Session {
                 return;
             }
 
+            // This comes first, because the service's log would push the announcement off the screen.
+            let data = create_samples(self, address, stop).unwrap_or_default();
+            if stop.is_cancelled() {
+                return;
+            }
+
             self.status(Mark::Passed, &announcement);
             self.announce_clients(address, sidecars);
-            sidecars.variables.announce(self, address, stop);
+            sidecars.variables.announce(self, data);
             if let Some(monitor) = &sidecars.monitor {
                 monitor.run(stop);
             }

@@ -18,13 +18,7 @@ pub(super) struct Variables {
 }
 
 impl Variables {
-    /// Call this once the service listens on `address`.
-    pub(super) fn announce(&self, session: &Session, address: SocketAddr, stop: &Cancel) {
-        let data = create(session, address, stop).unwrap_or_default();
-        if stop.is_cancelled() {
-            return;
-        }
-
+    pub(super) fn announce(&self, session: &Session, data: SampleData) {
         if let Some(problem) = &data.problem {
             let message = format!("Some sample data is missing for now, because {problem}.");
             session.status(Mark::Attention, &message);
@@ -56,7 +50,12 @@ impl Variables {
     }
 }
 
-fn create(session: &Session, address: SocketAddr, stop: &Cancel) -> Option<SampleData> {
+/// Call this once the service listens on `address`.
+pub(super) fn create_samples(
+    session: &Session,
+    address: SocketAddr,
+    stop: &Cancel,
+) -> Option<SampleData> {
     let samples = session.samples();
     if samples.is_empty() {
         return None;
