@@ -55,7 +55,10 @@ pub(crate) fn command(
         header.extend(transcript.header_parts(step, value));
         command.argument("-H ", &header);
     }
-    command.body(&request.body);
+    // curl splits the body into chunks by itself.
+    let is_chunked = request.headers.iter().any(|(_, value)| value == "chunked");
+    let payload = without_chunk_sizes(&request.body).filter(|_| is_chunked);
+    command.body(payload.as_ref().unwrap_or(&request.body));
     let response = exchange
         .response()
         .map(|it| String::from_utf8_lossy(&it.body));
@@ -72,6 +75,19 @@ pub(crate) fn command(
     }
     command.break_line("");
     command.preamble + &command.finished
+}
+
+/// Decodes a body in the chunked transfer coding. Returns `None` if it isn't one.
+fn without_chunk_sizes(mut body: &[u8]) -> Option<Vec<u8>> {
+    let mut payload = Vec::new();
+    while !body.is_empty() {
+        let (size, rest) = body.split_at(body.iter().position(|&byte| byte == b'\r')?);
+        let size = usize::from_str_radix(str::from_utf8(size).ok()?, 16).ok()?;
+        let (chunk, rest) = rest.strip_prefix(b"\r\n")?.split_at_checked(size)?;
+        payload.extend(chunk);
+        body = rest.strip_prefix(b"\r\n")?;
+    }
+    Some(payload)
 }
 
 /// Returns a pipeline that prints a captured value. It avoids jq, which may not be installed.

@@ -160,7 +160,7 @@ def commands_and_claims(line: str) -> list[tuple[str, str]]:
     steps: list[tuple[str, str]] = []
     for index, text in enumerate(line.split("`")):
         is_code = index % 2 == 1
-        if is_code and COMMAND.match(text):
+        if is_code and COMMAND.match(text) and text != "curl -i":
             steps.append((text, ""))
         elif steps:
             command, claim = steps.pop()
