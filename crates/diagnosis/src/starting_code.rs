@@ -36,18 +36,16 @@ impl<'a> StartingCode<'a> {
     }
 
     pub(crate) fn is_unedited(&self, file: &File) -> bool {
-        let text = file.text();
-        let mut versions = self.versions_of(file);
-        versions.any(|version| version.text().lines().eq(text.lines()))
+        let own = lines(file);
+        self.versions_of(file).any(|version| lines(version) == own)
     }
 
     /// Returns whether the line with this number is in the course's version of the file too.
     pub(crate) fn has_line(&self, file: &File, number: usize) -> bool {
-        let text = file.text();
-        let lines = Vec::from_iter(text.lines());
+        let own = lines(file);
 
         // The learner began with the version that has the most in common with theirs.
-        let kept_lines = |version: &File| align(&Vec::from_iter(version.text().lines()), &lines);
+        let kept_lines = |version: &File| align(&lines(version), &own);
         let closest = self.versions_of(file).map(kept_lines).max_by_key(Vec::len);
         closest.is_some_and(|kept| kept.iter().any(|&(_, index)| index + 1 == number))
     }
@@ -62,4 +60,10 @@ impl<'a> StartingCode<'a> {
         });
         versions.iter().filter(|version| version.name == file.name)
     }
+}
+
+/// Returns a file's lines, each with the same line ending.
+fn lines(file: &File) -> Vec<String> {
+    let text = file.text();
+    text.lines().map(|line| format!("{line}\n")).collect()
 }

@@ -26,6 +26,7 @@ from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from http import HTTPStatus
 from pathlib import Path
+from typing import Any
 
 BACKLINGS, COURSE, WORKSPACE, STAGES = sys.argv[1:]
 DEADLINE_SECONDS = 600  # The first start builds the project and the tests.
@@ -198,13 +199,13 @@ def try_line(subject: str, line: str, variables: str, scratch: str) -> None:
     return report("ok", subject)
 
 
-def try_stage(stage: str, settings: dict, has_variables: bool, scratch: str) -> None:
+def try_stage(stage: str, settings: dict[str, Any], has_variables: bool, scratch: str) -> None:
     taken = backlings("solution", stage, "--spoil", "--take", "--language=python")
     if taken.returncode != 0:
         return report("FAILED", stage, taken.stderr)
 
     lines_by_settings: dict[str, list[tuple[str, str]]] = {}
-    for number, part in enumerate(settings["part"], 1):
+    for number, part in enumerate(settings.get("part", []), 1):
         subject, line = f"{stage}, part {number}", part.get("try_it", "")
         if not commands_and_claims(line):
             continue
@@ -264,7 +265,7 @@ def main() -> int:
     projects_with_samples = set()
     for stage in [exercise["name"] for exercise in listing["exercises"]]:
         [path] = Path(COURSE).glob(f"exercises/*/{stage}/exercise.toml")
-        settings = {"part": []} | tomllib.loads(path.read_text())
+        settings = tomllib.loads(path.read_text())
         if stage in first_samples:
             projects_with_samples.add(settings["project"])
         if not re.fullmatch(STAGES, stage):
