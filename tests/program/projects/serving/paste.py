@@ -69,7 +69,12 @@ def localized(text: str, scratch: str) -> str:
 def backlings(*args: str) -> subprocess.CompletedProcess[str]:
     command = [BACKLINGS, *args]
     return subprocess.run(
-        command, cwd=WORKSPACE, stdin=subprocess.DEVNULL, capture_output=True, text=True
+        command,
+        cwd=WORKSPACE,
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
     )
 
 
@@ -150,6 +155,7 @@ def paste(commands: str, scratch: str) -> Pasted:
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         timeout=DEADLINE_SECONDS,
+        check=False,
     )
     output = result.stdout.decode(errors="replace")
     statuses = [int(status) for status in re.findall(r"\[status (\d+)\]", output)]
