@@ -14,9 +14,9 @@ use super::shared::{candidates, open};
 /// Options for `backlings restore`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
-    /// Exercise name or path
-    #[arg(add = ArgValueCandidates::new(candidates::exercises))]
-    exercise: String,
+    /// Exercise name or path [default with --list: the current exercise]
+    #[arg(required_unless_present = "list", add = ArgValueCandidates::new(candidates::exercises))]
+    exercise: Option<String>,
     /// List the snapshots, and the revisions that you tested recently
     #[arg(long, conflicts_with_all = ["version", "diff"])]
     list: bool,
@@ -30,7 +30,8 @@ pub struct Options {
 
 pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     let context = &mut *open::for_editing(global)?;
-    let exercise = rewind::version_to_restore(context, context.exercise(Some(&options.exercise))?);
+    let named = context.exercise(options.exercise.as_deref())?;
+    let exercise = rewind::version_to_restore(context, named);
     let name = &exercise.name;
     let copy = WorkingCopy::new(&context.workspace, &context.course, &exercise);
     if options.version.is_none()

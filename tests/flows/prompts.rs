@@ -183,8 +183,9 @@ fn the_first_run_shows_a_task_and_offers_its_chapter() {
     terminal.send("t");
     terminal.wait_for_text("min read");
     terminal.send("q");
-    let screen = terminal.wait_for_text("Not started.");
-    assert!(screen.contains(" 0/"), "{screen}");
+    terminal.wait_for("the task, above the progress", |screen| {
+        screen.contains("Not started.") && screen.contains(" 0/")
+    });
     terminal.send("q");
     assert_eq!(terminal.wait_for_exit().code(), Some(0));
     terminal.assert_restored();

@@ -198,6 +198,9 @@ fn title(Upcoming { title, kind, .. }: &Upcoming, agenda: &Agenda) -> String {
         UpcomingKind::Step(step) if agenda.has_failed_check(&step.exercise) => {
             format!("Fix {}, which failed its check", step.exercise)
         }
+        UpcomingKind::Step(step) if agenda.is_waiting(&step.exercise) => {
+            format!("Let watch mode check {}", step.exercise)
+        }
         // The list of unfinished work only has the name.
         UpcomingKind::Step(step) if step.part.is_none() && agenda.is_started(&step.exercise) => {
             format!("Finish {}: {title}", step.exercise)

@@ -163,6 +163,24 @@ fn a_part_lets_the_learner_go_on_but_only_counts_once_the_earlier_ones_pass() {
 }
 
 #[test]
+fn a_new_file_is_a_save_while_the_earlier_parts_run() {
+    let (project, _lock) = at_second_part();
+    save(&project, "hold basic has zulu has alpha");
+    let log = project.path().join("log");
+    let mut command = project.command(&["watch", "one"]);
+    command.env("BACKLINGS_LOG", &log);
+    let terminal = Terminal::run(&project.workspace(), command);
+    terminal.wait_for_text("Testing the earlier parts");
+
+    write(&project.own("ending.sh"), "echo last\n");
+
+    eventually("another run", || {
+        let text = fs::read_to_string(&log).unwrap();
+        text.matches("of one started").count() > 1
+    });
+}
+
+#[test]
 fn a_wait_shows_its_evidence_and_a_failure_shows_at_once() {
     for args in [&[][..], &["--plain"]] {
         let (project, _lock) = at_second_part();

@@ -141,7 +141,9 @@ impl Today {
         if let Some(week) = agenda.week()
             && let Some(previous) = &week.previous
         {
-            self.add_line(Priority::Medium, "Last week", &recap::headline(previous));
+            let is_last_week = previous.week.map(|it| it + 1) == week.number;
+            let label = if is_last_week { "Last week" } else { "Earlier" };
+            self.add_line(Priority::Medium, label, &recap::headline(previous));
         }
     }
 

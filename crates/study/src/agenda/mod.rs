@@ -85,6 +85,11 @@ impl Agenda {
         unfinished.any(|it| it.name == name && it.has_failed_check)
     }
 
+    pub fn is_waiting(&self, name: &str) -> bool {
+        let mut unfinished = self.unfinished.iter();
+        unfinished.any(|it| it.name == name && it.is_waiting)
+    }
+
     /// Returns today's first review, or else one that was left unfinished.
     pub fn review(&self) -> Option<&Review> {
         self.reviews_today.first().or(self.reviews_begun.first())

@@ -83,6 +83,8 @@ pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> 
         let is_started = is_started(progress, activity, name);
         let effort = activity.exercises.get(name);
         let was_reset = effort.is_some_and(|effort| effort.was_reset);
+        // A reset of an earlier stage takes this one's parts too.
+        let has_lost_parts = exercise.parts.len() > 1 && !progress.has_passed_parts(name);
         if is_started || (was_reset && is_left_behind(progress, &sequence, name)) {
             started_exercises.push(Unfinished {
                 name: name.clone(),
@@ -92,6 +94,7 @@ pub fn unfinished(course: &Course, progress: &Progress, activity: &Activity) -> 
                 is_on_roadmap: roadmap.iter().any(|it| it.name == *name),
                 is_waiting: progress.is_waiting(name),
                 has_failed_check: !progress.is_waiting(name)
+                    && !has_lost_parts
                     && effort.is_some_and(|effort| effort.has_passed_own_tests),
                 was_reset: !is_started,
                 last_attempt: effort.and_then(|effort| effort.last),

@@ -45,7 +45,12 @@ impl Session {
 
         let is_open = |&next: &usize| !self.sequence.is_postponed(&self.items[next].name);
         let Some(next) = self.pending_after(self.current.item).filter(is_open) else {
-            self.notice = Some(Notice::info("There is no other exercise to go on with."));
+            let text = if self.sequence.is_waiting(&name) {
+                format!("Only the check of {name} is left, which runs while this stays open.")
+            } else {
+                "There is no other exercise to go on with.".into()
+            };
+            self.notice = Some(Notice::info(text));
             return Vec::new();
         };
 

@@ -40,6 +40,9 @@ struct Record {
     inputs: BTreeSet<String>,
     /// The files that changed during the latest tests.
     changed_in_tests: BTreeSet<String>,
+    /// Whether the latest build has finished, so that only the service can still be writing files.
+    #[serde(default)]
+    is_built: bool,
 }
 
 impl Record {
@@ -58,6 +61,14 @@ impl Record {
             .get(name)
             .copied()
             .unwrap_or(Writer::Unknown(0))
+    }
+
+    /// Returns whether the learner has written a file with the same extension as `name`.
+    fn has_familiar_extension(&self, name: &str) -> bool {
+        let extension = Path::new(name).extension();
+        self.writers.iter().any(|(other, writer)| {
+            *writer == Writer::Learner && Path::new(other).extension() == extension
+        })
     }
 }
 
@@ -148,6 +159,7 @@ impl Tracker {
 
         self.record.hashes.clone_from(now);
         self.record.inputs = now.keys().cloned().collect();
+        self.record.is_built = false;
         self.save();
     }
 
@@ -171,6 +183,7 @@ impl Tracker {
             };
             self.record.writers.insert(name.clone(), writer);
         }
+        self.record.is_built = true;
         self.save_with_hashes_of(&changed_files, |writer| writer != Writer::Learner);
 
         let may_be_edit = |name: &String| match self.record.writer(name) {
@@ -284,8 +297,14 @@ pub fn cause_of_change(
             continue;
         }
         let is_recorded = record.hashes.get(&name) == new_hashes.get(&name);
+        // The learner may begin the next part with a new file, while the earlier parts' tests run.
+        let is_new_code = record.is_built
+            && !record.hashes.contains_key(&name)
+            && record.has_familiar_extension(&name)
+            && !is_data(&name);
         match record.writer(&name) {
             Writer::Tool if is_recorded => {}
+            Writer::Unknown(_) if is_new_code => return Cause::Edit,
             Writer::Tool | Writer::Unknown(_) if is_running => cause = Cause::Undecided,
             _ => return Cause::Edit,
         }

@@ -11,7 +11,8 @@ use crate::project::exercise::StageRequest;
 use crate::project::service::{Service, learner_tests};
 use crate::{Judge, JudgeError, TestFilter, Verdict, VerdictKind};
 
-const BEFORE_FIX: &str = "Until the bug is fixed, your test should fail with the reported symptom.";
+const BEFORE_FIX: &str =
+    "If this is the reported symptom, your test reproduces the bug. Fix that next.";
 
 /// Returns a note if the learner's repository is in a state in which the files may not be the ones
 /// that they mean to test.
