@@ -180,54 +180,11 @@ fn time_limits() {
 }
 
 #[test]
-fn endless_output() {
-    assert_written(
-        markers::ENDLESS_OUTPUT,
-        &[
-            "projects/learner-tests/src/run.rs",
-            "projects/raftbed/src/process.rs",
-            "labs/shellbed/src/run.rs",
-            "services/socketbed/src/receive.rs",
-            "services/subprocess/src/readiness.rs",
-        ],
-    );
-    assert_written(
-        markers::ENDLESS_RESPONSE,
-        &[
-            "services/socketbed/src/receive.rs",
-            "projects/raftbed/src/sim/limits.rs",
-        ],
-    );
-    assert_written(
-        markers::OVERSIZED_RESPONSE,
-        &["services/blackbox/src/http.rs"],
-    );
-}
-
-#[test]
 fn simulators() {
-    assert_written(
-        markers::SIMULATOR_NOTE,
-        &[
-            "tool-sims/simkit/src/note.rs",
-            "testing/learner-files/src/notes.rs",
-            "projects/raftbed/src/sim/report.rs",
-        ],
-    );
     assert_written(
         markers::SIMULATOR_LIMITATION,
         &["tool-sims/simkit/src/limitation.rs"],
     );
-}
-
-#[test]
-fn real_tools() {
-    assert_written(markers::RUNNING_COMMAND, &["labs/toolbed/src/lib.rs"]);
-
-    let outage = ["labs/shellbed/src/outage.rs"];
-    assert_written(markers::PROGRAM_KILLED, &outage);
-    assert_written(markers::PROGRAM_FAILED, &outage);
-    assert_written(markers::PROGRAM_LOG, &outage);
 }
 
 #[test]

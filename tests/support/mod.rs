@@ -11,6 +11,7 @@ pub mod git;
 pub mod installers;
 #[cfg(target_os = "linux")]
 pub mod kernel;
+pub mod kit;
 pub mod plans;
 #[cfg(unix)]
 mod processes;

@@ -38,6 +38,7 @@ pub use pipeline::server::{self, ServerBuild};
 pub use pipeline::{self_test, submission};
 pub use project::{ProjectExercise, Service};
 pub use runner::failure::BACKTRACE_NOTE;
+pub use runner::kit_events::KitEvents;
 pub use runner::test_limits;
 pub use sources::project::tree::ProjectTree;
 pub use sources::project::{
@@ -53,6 +54,7 @@ pub use toolchains::rust::{STRIP, Toolchain, clean_env};
 pub use verdict::environment_error::{INSTALL_C_TOOLCHAIN, JudgeError};
 pub use verdict::evidence::{Hang, HangState, Prints, Rerun, Stack};
 pub use verdict::explanation::{Certainty, Frame, KnownMistake, RuleReference, Trace, TraceKind};
+pub use verdict::facts::{Facts, FailureKind};
 pub use verdict::filter::TestFilter;
 pub use verdict::location::Location;
 pub use verdict::sections::{Section, SectionKind};

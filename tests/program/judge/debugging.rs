@@ -1,5 +1,6 @@
 //! Tests the features of `run` that help a learner find a bug.
 
+use crate::support::kit::REPORT_EVENT;
 use crate::support::{Exercise, TestProject, stderr, stdout, write};
 
 #[test]
@@ -33,7 +34,16 @@ fn asking_for_too_much_output_does_not_fail_the_exercise() {
 
 #[test]
 fn a_run_stops_when_a_test_exceeds_its_own_deadline() {
-    let tests = "#[test]\nfn a() { panic!(\"timed out after 2.0 s of CPU time. Is there an infinite loop? While testing: f(1)\") }\n#[test]\nfn b() { loop { std::thread::park() } }\n";
+    let tests = r#"
+#[test]
+fn a() {
+    report("{'event':'failure','quote':'timed out','input':'f(1)','ends_run':true}");
+    panic!("timed out after 2.0 s of CPU time. Is there an infinite loop? While testing: f(1)")
+}
+#[test]
+fn b() { loop { std::thread::park() } }
+"#;
+    let tests = &[tests, REPORT_EVENT].concat();
     let project = TestProject::new(&[
         Exercise::rust("together", "", "", tests),
         Exercise::rust("isolated", "", "", tests).with_toml("isolate = true\n"),

@@ -5,6 +5,7 @@ mod official;
 
 use std::fs;
 
+use crate::support::kit::REPORT_EVENT;
 use crate::support::{Exercise, TestProject, stdout, write};
 
 const TESTS: &str = r#"#[test]
@@ -106,14 +107,13 @@ fn a_query_in_a_schema_gets_a_note() {
 fn a_note_keeps_its_table_and_a_scratch_query_is_not_called_ignored() {
     let tests = r#"#[test]
         fn runs() {
-            let note = b"simulator note: 1 row\n| name |\n| Al   |\n";
-            std::io::Write::write_all(&mut std::io::stderr(), note).unwrap();
+            report(r"{'event':'note','text':'1 row\n| name |\n| Al   |'}");
         }"#;
     let mut exercise =
         Exercise::answer("tables").with_toml("kind = 'files'\nfiles = ['schema.sql']\n");
     let files = [
         ("schema.sql", "-- name: scratch\r\nSELECT 'Al';"),
-        ("tests.rs", tests),
+        ("tests.rs", &[tests, REPORT_EVENT].concat()),
     ];
     exercise.files = Vec::from(files.map(|(name, text)| (name.into(), text.into())));
     exercise.solution = exercise.files[..1].into();

@@ -5,6 +5,7 @@ use std::fs;
 use super::fixture::{bin, command, install_fake_redis, lab, result, run};
 use super::save_answer;
 use crate::support::installers::{SERVERS, with_servers};
+use crate::support::kit::REPORT_EVENT;
 use crate::support::scripts::write_script;
 use crate::support::{Exercise, TestProject, assert_has};
 
@@ -27,16 +28,15 @@ fn assert_environment_error(project: &TestProject, (code, text): &(i32, String),
 const REPORTS_A_CRASH: &str = r#"
 #[test]
 fn crashes() {
-    let report = "lab log: panic: no query log\nlab log: goroutine 1 [running]:\nlab log: main.main()\n\
-                  lab program failed: Prometheus stopped\n";
-    std::io::Write::write_all(&mut std::io::stderr(), report.as_bytes()).unwrap();
+    let log = r"panic: no query log\ngoroutine 1 [running]:\nmain.main()\n";
+    report(&format!("{{'event':'program_failed','problem':'Prometheus stopped','log':'{log}'}}"));
     panic!("connection reset");
 }
 "#;
 
 #[test]
 fn a_crash_that_the_tests_report_is_shown_with_its_cause() {
-    let project = project_with(REPORTS_A_CRASH);
+    let project = project_with(&[REPORTS_A_CRASH, REPORT_EVENT].concat());
     let result = run(&project, &["run", "cache"]);
     assert_environment_error(&project, &result, "panic: no query log");
     assert!(!result.1.contains("main.main"), "{}", result.1);
@@ -45,7 +45,7 @@ fn a_crash_that_the_tests_report_is_shown_with_its_cause() {
 #[test]
 fn only_a_lab_can_report_a_crash() {
     let mut exercise = Exercise::answer("plain");
-    exercise.files[1].1 = REPORTS_A_CRASH.into();
+    exercise.files[1].1 = [REPORTS_A_CRASH, REPORT_EVENT].concat();
     let project = TestProject::new(&[exercise]);
     assert_eq!(run(&project, &["run", "plain"]).0, 1);
 }

@@ -3,33 +3,29 @@
 use std::fs::{self, File};
 
 use super::fixture::{pass, script};
+use crate::support::kit::REPORT_EVENT;
 use crate::support::pty::{Terminal, eventually};
 use crate::support::{TestProject, assert_has, write};
 
 /// Each test looks for its name in the learner's script. It first waits for the lock if the script says
 /// "hold NAME", reports that wait if it says "report NAME", and adds a note if it says "note NAME".
-const CHECK: &str = r##"
+const CHECK: &str = r#"
 fn check(name: &str) {
-    use std::io::Write;
-
     let dir = std::env::var("BACKLINGS_PROJECT_DIR").unwrap();
     let code = std::fs::read_to_string(dir + "/main.sh").unwrap();
     if code.contains(&format!("report {name}")) {
-        let path = std::env::var("BACKLINGS_EVENTS").unwrap();
-        let mut events = std::fs::File::options().append(true).open(path).unwrap();
-        let wait = r#""expected":"a greeting","received":"hel","remaining_ms":600000"#;
-        let event = format!("{{\"event\":\"waiting\",\"id\":1,\"test\":\"tests::{name}\",{wait}}}\n");
-        events.write_all(event.as_bytes()).unwrap();
+        let wait = "'expected':'a greeting','received':'hel','remaining_ms':600000";
+        report(&format!("{{'event':'waiting','id':1,'test':'tests::{name}',{wait}}}"));
     }
     if code.contains(&format!("note {name}")) {
-        writeln!(std::io::stderr(), "simulator note: {name} is unchecked").unwrap();
+        report(&format!("{{'event':'note','text':'{name} is unchecked'}}"));
     }
     if code.contains(&format!("hold {name}")) {
         std::fs::File::open(LOCK).unwrap().lock_shared().unwrap();
     }
     assert!(code.contains(&format!("has {name}")), "{name} is missing");
 }
-"##;
+"#;
 
 const PARTS: &str = r#"
 limits = { seconds = 600 }
@@ -56,7 +52,10 @@ fn define_tests(project: &TestProject, names: &[&str], toml: &str) -> File {
     let lock = File::create(&path).unwrap();
     lock.lock().unwrap();
 
-    let mut tests = format!("const LOCK: &str = {:?};{CHECK}", path.display());
+    let mut tests = format!(
+        "const LOCK: &str = {:?};{CHECK}{REPORT_EVENT}",
+        path.display()
+    );
     for name in names {
         tests += &format!("#[test]\nfn {name}() {{ check({name:?}); }}\n");
     }

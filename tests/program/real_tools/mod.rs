@@ -12,6 +12,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::support::decoy::Decoy;
+use crate::support::kit::{REPORT_EVENT, project_with_kit};
 use crate::support::pty::Terminal;
 use crate::support::scripts::{path_with, write_script};
 use crate::support::{Exercise, TestProject, one_line, processes_of, stderr, stdout, write};
@@ -22,6 +23,10 @@ fn project(file: &str, real: &str) -> TestProject {
 }
 
 fn project_with_tests(file: &str, real: &str, tests: &str) -> TestProject {
+    TestProject::new(&[config(file, real, tests), Exercise::answer("plain")])
+}
+
+fn config(file: &str, toml: &str, tests: &str) -> Exercise {
     let config = Exercise {
         files: vec![
             (file.into(), "# The stub\n".into()),
@@ -30,8 +35,7 @@ fn project_with_tests(file: &str, real: &str, tests: &str) -> TestProject {
         solution: vec![(file.into(), "# The solution\n".into())],
         ..Exercise::answer("config")
     };
-    let config = config.with_toml(&format!("kind = \"files\"\nfiles = [{file:?}]\n{real}\n"));
-    TestProject::new(&[config, Exercise::answer("plain")])
+    config.with_toml(&format!("kind = \"files\"\nfiles = [{file:?}]\n{toml}\n"))
 }
 
 /// Installs a script that prints `version` when asked for it, and otherwise runs `body`.
@@ -108,11 +112,12 @@ fn a_simulators_note_is_shown_once_even_if_the_tests_pass() {
     let tests = r#"
 #[test]
 fn simulated() {
-    let text = b"simulator note: Skipped a step.\nnoise\nsimulator note: Skipped a step.\n";
-    std::io::Write::write_all(&mut std::io::stderr(), text).unwrap();
+    report("{'event':'note','text':'Skipped a step.'}");
+    report("noise");
+    report("{'event':'note','text':'Skipped a step.'}");
 }
 "#;
-    let project = project_with_tests("ci.yml", "", tests);
+    let project = project_with_tests("ci.yml", "", &[tests, REPORT_EVENT].concat());
     let output = project.run(&["run", "config"]);
     let text = stdout(&output);
     assert!(output.status.success(), "{text}");
@@ -131,7 +136,8 @@ fn a_simulators_limitation_is_not_a_failed_attempt() {
         include_str!("../../../kit/tool-sims/simkit/src/note.rs"),
         include_str!("../../../kit/tool-sims/simkit/src/limitation.rs")
     );
-    let project = project_with_tests("ci.yml", "", &tests);
+    let exercise = config("ci.yml", "group = 'own'", &tests);
+    let project = project_with_kit(&[exercise], &["test-events"]);
     let run = |text: &str| {
         write(
             &project

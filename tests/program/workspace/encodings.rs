@@ -1,12 +1,12 @@
 //! Saves every kind of file that users edit in every encoding that their editors and shells use.
 
 use std::fs;
-use std::path::Path;
 
 use backlings_workspace::{Workspace, setup};
 
 use crate::support::fixtures::projects::{SH_CONFIG, script};
-use crate::support::{Exercise, TestProject, for_each_file, one_line, stderr, stdout, write};
+use crate::support::kit::project_with_kit;
+use crate::support::{Exercise, TestProject, one_line, stderr, stdout, write};
 use Encoding::{Utf8, Utf8WithBom, Utf16Be, Utf16Le, Utf16WithoutBom, Windows1252};
 
 #[derive(Clone, Copy, Debug)]
@@ -189,7 +189,6 @@ fn gradescope_export() -> TestProject {
 
 /// Creates an exercise whose tests read a query file with the kit.
 fn query_exercise() -> TestProject {
-    const KIT_CRATE: &str = "kit/testing/learner-files";
     const TESTS: &str = r#"#[test]
 fn selects_the_drink() {
     let queries = learner_files::Queries::read("queries.sql", &["drinks"]);
@@ -198,7 +197,7 @@ fn selects_the_drink() {
 "#;
 
     let mut exercise = Exercise::answer("query")
-        .with_toml("kind = 'files'\nfiles = ['queries.sql']\ngroup = 'sql'\n");
+        .with_toml("kind = 'files'\nfiles = ['queries.sql']\ngroup = 'own'\n");
     exercise.files = vec![
         ("queries.sql".into(), String::new()),
         ("tests.rs".into(), TESTS.into()),
@@ -207,47 +206,5 @@ fn selects_the_drink() {
         "queries.sql".into(),
         "-- name: drinks\nSELECT 'café';\n".into(),
     )];
-    let project = TestProject::course(&[exercise]);
-
-    let course = project.course_dir();
-    let repository = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let copy = |path: &Path| {
-        let text = fs::read_to_string(path).unwrap();
-        write(&course.join(path.strip_prefix(repository).unwrap()), &text);
-    };
-    copy(&repository.join(KIT_CRATE).join("Cargo.toml"));
-    for_each_file(&repository.join(KIT_CRATE).join("src"), &mut |path| {
-        copy(&path)
-    });
-
-    let info = fs::read_to_string(course.join("info.toml")).unwrap();
-    let group = "[[group]]\nname = 'sql'\nabout = 'SQL'\ncrates = ['learner_files']\n";
-    write(&course.join("info.toml"), &(info + group));
-
-    let package = "name = 'group-sql'\nversion = '0.1.0'\n";
-    let dependency = "learner-files = { path = '../../testing/learner-files' }";
-    let locked = "name = 'learner-files'\nversion = '0.1.0'\n";
-    for (name, text) in [
-        (
-            "Cargo.toml",
-            format!(
-                "[package]\n{package}edition = '2024'\n[dependencies]\n{dependency}\n[workspace]\n"
-            ),
-        ),
-        (
-            "Cargo.lock",
-            format!(
-                "version = 4\n[[package]]\n{package}dependencies = ['learner-files']\n[[package]]\n{locked}"
-            ),
-        ),
-        ("src/lib.rs", String::new()),
-    ] {
-        write(
-            &course.join("kit/groups/sql").join(name),
-            &text.replace('\'', "\""),
-        );
-    }
-
-    assert!(project.init(&[]).status.success());
-    project
+    project_with_kit(&[exercise], &["learner-files", "test-events"])
 }

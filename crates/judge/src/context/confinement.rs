@@ -15,7 +15,7 @@ use backlings_course::Exercise;
 use crate::{EnvironmentError, Judge};
 
 /// What a learner's code gets from the machine. By default, it can only write to its temporary
-/// directory, and inherits the environment.
+/// directory and to its events, and inherits the environment.
 #[derive(Clone, Debug, Default)]
 pub struct Access {
     /// The other directories that it may write to.
@@ -59,7 +59,8 @@ impl Judge {
             return Ok(supervisor);
         }
 
-        let writable = access.writable.clone();
+        let mut writable = access.writable.clone();
+        writable.push(self.events_dir()?);
         let place = self.place(exercise)?;
         if !exercise.runs_scripts() {
             return Ok(supervisor.for_code(writable, &place.scratch));
@@ -88,6 +89,15 @@ impl Judge {
     pub fn blocks_writes(&self, exercise: &Exercise) -> bool {
         let scratch = self.scratch_dir(exercise);
         !exercise.runs_scripts() && scratch.is_ok_and(|dir| confines_code(&dir))
+    }
+
+    /// Returns the directory in which the tests may write their events. A submission has its own, so
+    /// that it can't add to the events of another.
+    pub fn events_dir(&self) -> io::Result<PathBuf> {
+        match self.trust.receipts() {
+            Some(receipts) => std::path::absolute(&receipts.dir),
+            None => std::path::absolute(self.cache_dir("events")?),
+        }
     }
 
     fn place(&self, exercise: &Exercise) -> io::Result<Place> {

@@ -10,7 +10,6 @@ mod instance;
 mod kafka;
 pub mod kubernetes;
 pub mod needs;
-mod outage_reports;
 mod postgres;
 mod probe;
 pub mod prometheus;
@@ -27,7 +26,6 @@ use std::sync::{Mutex, MutexGuard};
 pub use crate::verdict::LabVariable;
 pub use client::client_command;
 pub use installation::{find_program, find_server, try_server};
-pub use outage_reports::OutageReports;
 pub use script::Script;
 
 use backlings_base::supervise::{Cancel, Job, Supervisor};

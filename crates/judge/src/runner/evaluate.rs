@@ -73,7 +73,7 @@ impl Verdict {
         if results.printed_too_much {
             self.notes.push(PRINTED_TOO_MUCH.into());
         }
-        let simulator_notes = results.simulator_notes.iter().take(MAX_SIMULATOR_NOTES);
+        let simulator_notes = results.kit.notes.iter().take(MAX_SIMULATOR_NOTES);
         self.notes.extend(simulator_notes.cloned());
 
         if results.left_behind > 0 {
@@ -104,21 +104,26 @@ impl Verdict {
         for (name, result) in take(&mut results.tests) {
             missing.retain(|missing_name| *missing_name != name);
             let test = short_name(&name, exercise);
-            match result {
-                Some(TestResult::Ok) => self.passed.push(test),
-                Some(TestResult::Ignored) if selected.contains(&name) => missing.push(name),
-                Some(TestResult::Ignored) => {}
+            let failure = match result {
+                Some(TestResult::Ok) => {
+                    self.passed.push(test);
+                    continue;
+                }
+                Some(TestResult::Ignored) if selected.contains(&name) => {
+                    missing.push(name);
+                    continue;
+                }
                 Some(TestResult::Failed { output, message }) => {
-                    self.failures
-                        .push(failure(&name, &output, message, exercise));
+                    Some(failure(&name, &output, message, exercise))
                 }
-                Some(TestResult::Described(failure)) => self.failures.push(failure),
-                None if culprit == Some(&name) => {
-                    self.failures
-                        .extend(panic_before_exit(&test, &results.crash_output));
-                }
-                None => {}
-            }
+                Some(TestResult::Described(failure)) => Some(failure),
+                None if culprit == Some(&name) => panic_before_exit(&test, &results.crash_output),
+                Some(TestResult::Ignored) | None => None,
+            };
+
+            let reported = &results.kit.failures;
+            self.failures
+                .extend(failure.map(|it| reported.describe(&name, it)));
         }
         missing
     }

@@ -96,6 +96,7 @@ impl TestRunner<'_> {
         run.report.tests.extend(other.report.tests);
         run.report.printed.extend(other.report.printed);
         run.report.other.extend(other.report.other);
+        run.kit.extend(other.kit);
         run.outcome.wall = run.outcome.wall.max(other.outcome.wall);
         run.outcome.cpu += other.outcome.cpu;
         run.outcome.left_behind += other.outcome.left_behind;

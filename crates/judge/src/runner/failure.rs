@@ -195,22 +195,6 @@ fn without_library_notices(output: &str) -> String {
     kept.join("\n")
 }
 
-/// Returns whether a panic message says that a test exceeded the deadline of `counted::ends`. The
-/// code under test keeps running after such a failure, because a thread can't be killed. A service's
-/// endless output counts too, because each of the remaining tests would wait for it to end.
-pub(crate) fn is_deadline(message: &str) -> bool {
-    const ENDLESS: [&str; 3] = [
-        markers::ENDLESS_OUTPUT,
-        markers::ENDLESS_RESPONSE,
-        markers::OVERSIZED_RESPONSE,
-    ];
-
-    // Messages are trimmed, so the marker loses its trailing space if the context is empty.
-    let has_context = message.contains(markers::TIMEOUT_CONTEXT.trim_end());
-    let timed_out = message.starts_with(markers::TIMED_OUT) && has_context;
-    timed_out || ENDLESS.iter().any(|marker| message.contains(marker))
-}
-
 /// A panic parsed from a test's output.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Panic {
@@ -363,26 +347,6 @@ mod tests {
         assert!(out_of_memory_error(limits.memory() / 5).is_some());
         assert_eq!(out_of_memory_error(limits.memory() / 2), None);
         assert_eq!(out_of_memory_error(limits.memory() + 1), None);
-    }
-
-    #[test]
-    fn recognizes_the_kits_deadline_message() {
-        let source = include_str!("../../../../kit/testing/counted/src/deadline.rs");
-        assert!(source.split('"').any(is_deadline));
-        assert!(!is_deadline("the read timed out after 5 s"));
-    }
-
-    #[test]
-    fn recognizes_the_kits_messages_about_endless_output() {
-        for source in [
-            include_str!("../../../../kit/services/blackbox/src/http.rs"),
-            include_str!("../../../../kit/projects/learner-tests/src/run.rs"),
-            include_str!("../../../../kit/projects/raftbed/src/process.rs"),
-            include_str!("../../../../kit/services/socketbed/src/receive.rs"),
-            include_str!("../../../../kit/services/subprocess/src/readiness.rs"),
-        ] {
-            assert!(source.lines().any(is_deadline), "{source}");
-        }
     }
 
     #[test]

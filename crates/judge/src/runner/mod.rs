@@ -1,11 +1,10 @@
 //! Runs a test binary under supervision, and identifies the responsible test if the run hangs or
 //! crashes.
 
-mod announcements;
 mod evaluate;
 mod failed_first;
 pub(super) mod failure;
-mod kit_events;
+pub(crate) mod kit_events;
 mod output;
 mod overlap;
 pub(crate) mod part_order;
@@ -30,10 +29,11 @@ use crate::context::plan::{self, TestPlan};
 use crate::labs::{self, LabVariable};
 use crate::toolchains::rust::clean_env;
 use crate::toolchains::rust::libtest::report::{TestResult, TestRun};
-use crate::toolchains::rust::libtest::{self, Format, Reader};
+use crate::toolchains::rust::libtest::{self, Format};
 use crate::{EnvironmentError, Failure, JudgeError, JudgeStep, prebuilt, set_env};
 use failure::AbnormalExit;
-use output::Output;
+use kit_events::KitEvents;
+use output::{Output, Printed};
 pub(crate) use results::Results;
 use results::{KEEP, Run};
 
@@ -66,6 +66,8 @@ pub(super) struct TestRunner<'a> {
     pub(super) format: Format,
     /// The parent of each run's private temporary directory.
     pub(super) scratch: &'a Path,
+    /// Where the tests may write their events.
+    pub(super) events_dir: &'a Path,
     /// The working directory for the tests. Defaults to the temporary directory.
     pub(super) data: Option<&'a Path>,
     pub(super) plan: &'a TestPlan,
@@ -243,12 +245,12 @@ impl<'a> TestRunner<'a> {
     /// individually.
     fn collect_or_rerun(
         &self,
-        run: Run,
+        mut run: Run,
         expected: &[String],
         results: &mut Results,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<(), JudgeError> {
-        results.add_output_and_times(&run);
+        results.add_output_and_times(&mut run);
         results.first_shown.clone_from(&run.first_shown);
         let abnormal_exit =
             failure::abnormal_exit(&run.outcome, run.report.finished, self.exercise);
@@ -371,7 +373,7 @@ impl<'a> TestRunner<'a> {
         budget: &mut Budget,
         results: &mut Results,
     ) -> Result<(), JudgeError> {
-        let run = self.start(&[name, "--exact", "--no-capture"], budget, &mut |_| {})?;
+        let mut run = self.start(&[name, "--exact", "--no-capture"], budget, &mut |_| {})?;
         let abnormal_exit =
             failure::abnormal_exit(&run.outcome, run.report.finished, self.exercise);
         budget.deduct(&run.outcome, abnormal_exit.as_ref());
@@ -380,7 +382,7 @@ impl<'a> TestRunner<'a> {
         if is_culprit {
             results.output.clear();
         }
-        results.add_output_and_times(&run);
+        results.add_output_and_times(&mut run);
 
         let test = run.report.tests.into_iter().find(|test| test.name == name);
         let mut result = test.and_then(|test| test.end);
@@ -389,7 +391,8 @@ impl<'a> TestRunner<'a> {
         {
             // The output isn't captured in these runs, so the panic is on stderr.
             let stderr = run.outcome.stderr.text();
-            if failure::panic(&stderr).is_some_and(|panic| failure::is_deadline(&panic.message)) {
+            let failure = failure::failure(name.into(), &stderr, None);
+            if results.kit.failures.describe(name, failure).facts.ends_run {
                 *output = stderr;
                 self.stop.cancel();
             }
@@ -414,22 +417,19 @@ impl<'a> TestRunner<'a> {
         budget: &Budget,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Run, JudgeError> {
-        let job = self.job(&self.with_output(args), budget);
+        let mut job = self.job(&self.with_output(args), budget);
+        let events = KitEvents::listen(self.events_dir, &mut job)?;
 
-        let mut output = Output::new(self.format);
         let mut reported_failures = HashSet::new();
-        let mut on_output = |stream: Stream, bytes: &[u8]| {
-            let saw_event = output.push(stream, bytes, on);
-            if saw_event {
+        self.follow(&job, events, self.stop, on, &mut |output, printed, on| {
+            if printed == Printed::LibtestEvent {
                 let (done, total) = output.reader.progress();
                 on(JudgeStep::Testing { done, total });
                 if self.plan.interactive {
-                    self.report_failures(&output.reader, &mut reported_failures, on);
+                    self.report_failures(output, &mut reported_failures, on);
                 }
             }
-        };
-        let outcome = prebuilt::run_tests(self.supervisor, &job, self.stop, &mut on_output)?;
-        self.finish(output, outcome)
+        })
     }
 
     /// Adds the option that collects the output of passing tests, if the plan asks for that.
@@ -442,37 +442,16 @@ impl<'a> TestRunner<'a> {
         args
     }
 
-    /// Returns the run, unless it was canceled or the machine let it down.
-    fn finish(&self, output: Output, outcome: Outcome) -> Result<Run, JudgeError> {
-        if self.cancel.is_cancelled() {
-            return Err(JudgeError::Cancelled);
-        }
-        if let Some(error) = failure::out_of_memory_error(outcome.termination, self.exercise.limits)
-        {
-            return Err(error.into());
-        }
-        let (report, outages) = output.finish();
-        if self.exercise.lab_server().is_some() {
-            outages.check()?;
-        }
-
-        Ok(Run {
-            report,
-            outcome,
-            first_shown: None,
-        })
-    }
-
     /// Reports the failures that aren't in `reported` yet.
     fn report_failures(
         &self,
-        reader: &Reader,
+        output: &Output,
         reported: &mut HashSet<String>,
         on: &mut dyn FnMut(JudgeStep),
     ) {
-        for test in &reader.report.tests {
+        for test in &output.reader.report.tests {
             if !reported.contains(&test.name)
-                && let Some(failure) = self.take_failure(test)
+                && let Some(failure) = self.take_failure(test, &output.events)
             {
                 reported.insert(test.name.clone());
                 on(JudgeStep::Failed(failure));
@@ -482,7 +461,7 @@ impl<'a> TestRunner<'a> {
 
     /// Describes a test's failure while the run goes on. If the test exceeded its own deadline, this stops
     /// the run.
-    fn take_failure(&self, test: &TestRun) -> Option<Failure> {
+    fn take_failure(&self, test: &TestRun, events: &KitEvents) -> Option<Failure> {
         let Some(TestResult::Failed { output, message }) = &test.end else {
             return None;
         };
@@ -492,7 +471,8 @@ impl<'a> TestRunner<'a> {
         }
 
         let failure = evaluate::failure(&test.name, output, message.clone(), self.exercise);
-        if failure::is_deadline(&failure.message) {
+        let failure = events.report.failures.describe(&test.name, failure);
+        if failure.facts.ends_run {
             self.stop.cancel();
         }
         Some(failure)

@@ -1,13 +1,13 @@
 //! Accumulates the results of one or more runs of a test binary.
 
-use std::collections::BTreeSet;
+use std::mem::take;
 use std::time::Duration;
 
 use backlings_base::supervise::Outcome;
 
 use super::failure::AbnormalExit;
+use super::kit_events::KitReport;
 use crate::toolchains::rust::libtest::report::{Report, TestResult};
-use crate::verdict::markers::SIMULATOR_NOTE;
 
 /// The maximum number of simulator notes in a verdict.
 pub(super) const MAX_SIMULATOR_NOTES: usize = 8;
@@ -15,6 +15,7 @@ pub(super) const MAX_SIMULATOR_NOTES: usize = 8;
 /// One run of the test binary.
 pub(crate) struct Run {
     pub(crate) report: Report,
+    pub(crate) kit: KitReport,
     pub(crate) outcome: Outcome,
     /// The failure that a scheduled run has reported.
     pub(crate) first_shown: Option<String>,
@@ -39,8 +40,8 @@ pub(crate) struct Results {
     pub(crate) crash_output: String,
     /// Any output other than libtest's.
     pub(crate) output: Vec<u8>,
-    /// The notes that a simulator printed.
-    pub(crate) simulator_notes: BTreeSet<String>,
+    /// What the kit has reported in its events.
+    pub(crate) kit: KitReport,
     /// The number of processes that the tests left running.
     pub(crate) left_behind: usize,
     /// The total wall-clock time.
@@ -58,26 +59,15 @@ impl Results {
         abnormal_exit.is_some_and(|(_, test)| test.is_some())
     }
 
-    /// Adds a run's output and its times, but not its tests' results.
-    pub(super) fn add_output_and_times(&mut self, run: &Run) {
+    /// Adds a run's output, its events and its times, but not its tests' results.
+    pub(super) fn add_output_and_times(&mut self, run: &mut Run) {
         append_capped(&mut self.output, &run.report.other);
         self.printed.extend_from_slice(&run.report.printed);
-        self.take_simulator_notes(&run.outcome.stderr.text());
+        self.kit.extend(take(&mut run.kit));
 
         self.left_behind += run.outcome.left_behind;
         self.wall += run.outcome.wall;
         self.processor += run.outcome.cpu;
-    }
-
-    fn take_simulator_notes(&mut self, stderr: &str) {
-        let mut lines = stderr.lines().peekable();
-        while let Some(first_line) = lines.find_map(|line| line.strip_prefix(SIMULATOR_NOTE)) {
-            let mut note = vec![first_line];
-            while let Some(table_row) = lines.next_if(|line| line.starts_with("| ")) {
-                note.push(table_row);
-            }
-            self.simulator_notes.insert(note.join("\n"));
-        }
     }
 }
 

@@ -84,12 +84,6 @@ impl Schedule {
         self.tests.iter().map(|test| test.name.as_str())
     }
 
-    /// Returns the test that a thread is named after. In a prebuilt binary, a module's name comes first.
-    pub(super) fn test_of_thread(&self, thread: &str) -> Option<String> {
-        let is_named = |test: &&str| thread == *test || thread.ends_with(&format!("::{test}"));
-        self.names().find(is_named).map(String::from)
-    }
-
     /// Returns the tests that have started and not finished, in order.
     pub(super) fn running(&self) -> impl Iterator<Item = &str> {
         let running = self.tests.iter().filter(|it| it.state == State::Running);

@@ -1,29 +1,22 @@
 //! Runs a project's tests according to a [`Schedule`], and reports what they find as they go.
 
 use std::collections::HashMap;
-use std::sync::mpsc::{self, RecvTimeoutError};
-use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use backlings_base::fs_util::create_dir_all;
 use backlings_base::logging::LogError;
-use backlings_base::supervise::{Cancel, Job, Outcome};
 
 use super::evaluate::short_name;
-use super::kit_events::{self, KitEvents};
+use super::kit_events::KitEvents;
+use super::output::{Output, Printed, TICK};
 use super::overlap::{MAX_OVERLAP, Overlap};
 use super::results::Run;
 use super::schedule::Schedule;
-use super::{Budget, Output, TestRunner};
+use super::{Budget, TestRunner};
 use crate::context::gates::{self, Gates, Scheduling};
 use crate::toolchains::rust::libtest::Format;
-use crate::toolchains::rust::libtest::report::{Report, TestResult};
-use crate::{CpuUse, EnvironmentError, Failure, JudgeError, JudgeStep, prebuilt, set_env};
-
-/// How often to look for the kit's events and for an idle core.
-const TICK: Duration = Duration::from_millis(20);
-
-const EVENTS_FILE: &str = "events.jsonl";
+use crate::toolchains::rust::libtest::report::TestResult;
+use crate::{CpuUse, Failure, JudgeError, JudgeStep, set_env};
 
 impl TestRunner<'_> {
     /// Runs the tests that the plan selects among `expected`. Returns `None` if they can't be held back, and
@@ -46,56 +39,22 @@ impl TestRunner<'_> {
         let threads = (selected.len() + 1).to_string();
         set_env(&mut job.env, "RUST_TEST_THREADS", threads);
         set_env(&mut job.env, gates::VARIABLE, &scheduling.dir);
-        let events = scheduling.dir.join(EVENTS_FILE);
-        set_env(&mut job.env, kit_events::VARIABLE, events);
         job.limits.memory = job.limits.memory.map(|it| it * MAX_OVERLAP as u64);
 
-        let mut output = Output::new(self.format);
-        let outcome = self
-            .stop
-            .with_child(|end| self.supervise(&job, end, &mut scheduler, &mut output, on))?;
+        let mut events = KitEvents::listen(self.events_dir, &mut job)?;
+        let tests = scheduler.schedule.names().map(String::from);
+        events.ask_for_waits(tests.collect(), &mut job);
 
-        let mut run = self.finish(output, outcome)?;
-        scheduler.correct(&mut run);
-        Ok(Some(run))
-    }
-
-    /// Runs `job` on another thread, because the scheduler has to act while the tests print nothing.
-    fn supervise(
-        &self,
-        job: &Job,
-        end: &Cancel,
-        scheduler: &mut Scheduler<'_>,
-        output: &mut Output,
-        on: &mut dyn FnMut(JudgeStep),
-    ) -> Result<Outcome, EnvironmentError> {
-        thread::scope(|scope| {
-            let (sender, chunks) = mpsc::channel();
-            let run = move || {
-                prebuilt::run_tests(self.supervisor, job, end, &mut |stream, bytes| {
-                    let _ = sender.send((stream, bytes.to_vec()));
-                })
-            };
-            let tests = thread::Builder::new()
-                .spawn_scoped(scope, run)
-                .map_err(|error| EnvironmentError::no_thread(&error))?;
-
-            loop {
-                scheduler.advance(&output.reader.report, on);
+        let mut run = self.stop.with_child(|end| {
+            self.follow(&job, events, end, on, &mut |output, printed, on| {
+                scheduler.advance(output, printed, on);
                 if scheduler.schedule.can_end_early() {
                     end.cancel();
                 }
-
-                match chunks.recv_timeout(TICK) {
-                    Ok((stream, bytes)) => _ = output.push(stream, &bytes, on),
-                    Err(RecvTimeoutError::Timeout) => scheduler.overlap.sample(),
-                    Err(RecvTimeoutError::Disconnected) => break,
-                }
-            }
-            tests
-                .join()
-                .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
-        })
+            })
+        })?;
+        scheduler.correct(&mut run);
+        Ok(Some(run))
     }
 }
 
@@ -105,7 +64,6 @@ struct Scheduler<'a> {
     schedule: Schedule,
     gates: Gates,
     overlap: Overlap,
-    events: KitEvents,
     /// When each test's gate was opened.
     starts: HashMap<String, Instant>,
     last_start: Instant,
@@ -156,7 +114,6 @@ impl<'a> Scheduler<'a> {
             gates: Gates::close(dir, schedule.names()).log_error("closing the tests' gates")?,
             schedule,
             overlap: Overlap::new(exercise.limits.memory()),
-            events: KitEvents::create(&dir.join(EVENTS_FILE)).log_error("creating the events")?,
             starts: HashMap::new(),
             last_start: Instant::now(),
             failures: HashMap::new(),
@@ -164,39 +121,41 @@ impl<'a> Scheduler<'a> {
         })
     }
 
-    fn advance(&mut self, report: &Report, on: &mut dyn FnMut(JudgeStep)) {
-        self.events
-            .update(&|name| self.schedule.test_of_thread(name));
-        self.take_results(report);
-        self.start_test(report);
+    fn advance(&mut self, output: &Output, printed: Printed, on: &mut dyn FnMut(JudgeStep)) {
+        if printed == Printed::Nothing {
+            self.overlap.sample();
+        }
+        self.take_results(output);
+        self.start_test(output);
 
         self.report_results(on);
-        self.report_wait(on);
+        self.report_wait(&output.events, on);
     }
 
-    fn take_results(&mut self, report: &Report) {
+    fn take_results(&mut self, output: &Output) {
         let exercise = self.runner.exercise;
-        for test in &report.tests {
+        for test in &output.reader.report.tests {
             let name = short_name(&test.name, exercise);
             if let Some(result) = &test.end
                 && self.schedule.is_running(&name)
             {
                 log::debug!("test {name} has ended");
                 self.schedule.finish(&name, *result == TestResult::Ok);
-                let failure = self.runner.take_failure(test);
+                let failure = self.runner.take_failure(test, &output.events);
                 self.failures.extend(failure.map(|it| (name, it)));
             }
         }
     }
 
     /// Gives each test a head start, so that they also ask for a shared service in their order.
-    fn start_test(&mut self, report: &Report) {
-        if report.planned == 0 {
+    fn start_test(&mut self, output: &Output) {
+        if output.reader.report.planned == 0 {
             self.last_start = Instant::now();
         }
 
         let running = self.schedule.running().count();
-        let waiting = self.schedule.running().filter(|it| self.only_waits(it));
+        let waiting = self.schedule.running();
+        let waiting = waiting.filter(|test| only_waits(test, &output.events));
         let is_too_soon = running > 0 && self.last_start.elapsed() < TICK;
         if is_too_soon || !self.overlap.admits(running, waiting.count()) {
             return;
@@ -210,11 +169,6 @@ impl<'a> Scheduler<'a> {
         self.last_start = Instant::now();
         self.starts.insert(test.into(), self.last_start);
         self.overlap.test_started();
-    }
-
-    fn only_waits(&self, test: &str) -> bool {
-        let mut waits = self.events.waits().map(|(_, wait)| wait);
-        waits.any(|it| it.test.as_deref() == Some(test) && it.cpu_use != Some(CpuUse::Busy))
     }
 
     fn report_results(&mut self, on: &mut dyn FnMut(JudgeStep)) {
@@ -242,9 +196,9 @@ impl<'a> Scheduler<'a> {
     }
 
     /// Reports the wait of the test that comes first in the schedule.
-    fn report_wait(&mut self, on: &mut dyn FnMut(JudgeStep)) {
+    fn report_wait(&mut self, events: &KitEvents, on: &mut dyn FnMut(JudgeStep)) {
         let waits_of = |test: Option<&str>| {
-            let mut waits = self.events.waits();
+            let mut waits = events.waits.open();
             waits.find(|(_, wait)| wait.test.as_deref() == test)
         };
         let first = self.schedule.running().find_map(|it| waits_of(Some(it)));
@@ -275,4 +229,9 @@ impl<'a> Scheduler<'a> {
         });
         run.first_shown = self.reported.failure;
     }
+}
+
+fn only_waits(test: &str, events: &KitEvents) -> bool {
+    let mut waits = events.waits.open().map(|(_, wait)| wait);
+    waits.any(|it| it.test.as_deref() == Some(test) && it.cpu_use != Some(CpuUse::Busy))
 }

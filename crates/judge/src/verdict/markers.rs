@@ -83,22 +83,7 @@ pub const INFINITE_LOOP: &str = "Is there an infinite loop?";
 /// The question that `counted` asks when code makes no progress. The verdict adds the usual reasons.
 pub const BLOCKED: &str = "Is the code blocked or deadlocked";
 
-/// Appears in the messages of the crates that run a program, such as `subprocess`, when its output
-/// never ends. The judge stops the run.
-pub const ENDLESS_OUTPUT: &str = " doesn't stop writing";
-
-/// Appears in `socketbed`'s message when a response never ends, and in `raftbed`'s when nodes flood
-/// each other. The judge stops the run.
-pub const ENDLESS_RESPONSE: &str = " doesn't stop sending";
-
-/// Appears in `blackbox`'s message when a response exceeds its size limit. The judge stops the run.
-pub const OVERSIZED_RESPONSE: &str = "the service sent more than ";
-
 // Simulators
-
-/// Starts a line on stderr that `simkit`, `learner-files` or `raftbed` addresses to the learner. The
-/// verdict shows the rest of the line, and the rows of a Markdown table that follow it.
-pub const SIMULATOR_NOTE: &str = "simulator note: ";
 
 /// Starts the note with which `backlings-capacity` sums up a design that passes. Unlike most notes, it
 /// doesn't point out a flaw.
@@ -110,22 +95,6 @@ pub const MEASUREMENT: &str = "Measured: ";
 /// Appears in `simkit`'s message when a simulator can't run a file that may be valid. The run doesn't
 /// count as a failed attempt.
 pub const SIMULATOR_LIMITATION: &str = "This is a limitation of the simulator";
-
-// Real tools
-
-/// Starts a line on stderr in which `toolbed` names a slow command. The status line shows the command,
-/// and the tests' output leaves the line out.
-pub const RUNNING_COMMAND: &str = "lab command: ";
-
-/// Starts a line on stderr in which `shellbed` names a program that got SIGKILL. The lab's verdict is
-/// then an environment error.
-pub const PROGRAM_KILLED: &str = "lab program killed: ";
-
-/// Like [`PROGRAM_KILLED`], before a sentence about a program that crashed or didn't start.
-pub const PROGRAM_FAILED: &str = "lab program failed: ";
-
-/// Starts each line of that program's log, which precedes [`PROGRAM_FAILED`].
-pub const PROGRAM_LOG: &str = "lab log: ";
 
 // Commands that reproduce a failure
 

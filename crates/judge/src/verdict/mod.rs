@@ -3,6 +3,7 @@
 pub(crate) mod environment_error;
 pub(crate) mod evidence;
 pub(crate) mod explanation;
+pub(crate) mod facts;
 pub(crate) mod failure_order;
 pub(crate) mod filter;
 pub mod hashing;
@@ -21,6 +22,7 @@ use backlings_course::{ContentHash, ExpectedFailure, Parts, Runner, VerdictName}
 
 use evidence::{Rerun, Stack};
 use explanation::{Frame, KnownMistake, RuleReference, Trace};
+use facts::{Facts, FailureKind};
 use filter::TestFilter;
 use location::Location;
 use sections::Section;
@@ -294,7 +296,7 @@ impl Verdict {
     /// Returns whether a test failed because a simulator can't run a file that may be valid.
     pub(crate) fn hit_simulator_limit(&self) -> bool {
         let mut failures = self.failures.iter();
-        failures.any(|failure| failure.message.contains(markers::SIMULATOR_LIMITATION))
+        failures.any(|failure| failure.is(FailureKind::Unsupported))
     }
 }
 
@@ -332,6 +334,8 @@ pub struct Failure {
     /// A Python traceback, or what a stage's test printed to explain the failure, such as the request
     /// and the response.
     pub details: String,
+    /// What the kit reported about the failure.
+    pub facts: Box<Facts>,
     /// What a Python or Go driver reported about the learner's code.
     pub stack: Option<Box<Stack>>,
     /// The error or the hang in the learner's code, once the failure has been explained.
@@ -357,6 +361,11 @@ impl Failure {
     /// Returns whether the test failed because it reached a `todo!`.
     pub fn is_todo(&self) -> bool {
         self.message.starts_with(markers::TODO_PREFIX)
+    }
+
+    /// Returns whether the kit has reported this kind of failure.
+    pub fn is(&self, kind: FailureKind) -> bool {
+        self.facts.kinds.contains(&kind)
     }
 
     /// Returns whether the message contains one of the `phrases`.

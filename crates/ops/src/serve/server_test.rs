@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use backlings_base::logging::LogError as _;
 use backlings_base::supervise::{Cancel, Job, Stream, Termination};
 use backlings_course::{Exercise, PORT_VARIABLE, ServerTest};
-use backlings_judge::labs::OutageReports;
 use backlings_judge::line_buffer::by_line;
 use backlings_judge::{
-    BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, ServerBuild, clean_env, prebuilt, set_env,
+    BACKTRACE_NOTE, Judge, JudgeError, JudgeStep, KitEvents, ServerBuild, clean_env, prebuilt,
+    set_env,
 };
 
 use super::limits::server_limits;
@@ -86,13 +86,8 @@ pub fn run_server_test(
         .connect(&servers, &mut job, cancel, announce)?;
     job.env.extend(configuration);
 
-    let mut outages = OutageReports::default();
-    let mut print_other_lines = |line: &str| {
-        if !outages.push(line) {
-            print(line);
-        }
-    };
-    let on_line = without_libtest(&path, has_learner_code, &mut print_other_lines);
+    let mut events = KitEvents::listen(&judge.events_dir()?, &mut job)?;
+    let on_line = without_libtest(&path, has_learner_code, print);
     let outcome = by_line(on_line, |sink| {
         prebuilt::run_tests(&supervisor, &job, cancel, sink)
     });
@@ -102,7 +97,7 @@ pub fn run_server_test(
         fs::remove_file(file).log_error("removing a file that the server wrote");
     }
 
-    outages.check()?;
+    events.check_outage()?;
     Ok(outcome?.termination)
 }
 

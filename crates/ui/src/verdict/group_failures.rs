@@ -54,6 +54,7 @@ mod tests {
             stack: None,
             trace: None,
             rules: None,
+            facts: Box::default(),
         }
     }
 

@@ -3,7 +3,6 @@
 //! backlings then reports an environment error instead of the tests' results, and picks the cause out
 //! of the program's log.
 
-use std::io::Write;
 use std::process::ExitStatus;
 
 use crate::system;
@@ -43,15 +42,10 @@ impl Outage {
 
     /// Tells backlings, and lets the test continue.
     pub fn report(&self) {
-        let lines = match self {
-            Self::Killed(name) => format!("lab program killed: {name}\n"),
-            Self::Failed { problem, log } => {
-                let log = String::from_iter(log.lines().map(|line| format!("lab log: {line}\n")));
-                format!("{log}lab program failed: {problem}\n")
-            }
-        };
-        // Unlike `eprintln!`, this isn't captured until the test ends.
-        std::io::stderr().write_all(lines.as_bytes()).ok();
+        match self {
+            Self::Killed(name) => test_events::program_killed(name),
+            Self::Failed { problem, log } => test_events::program_failed(problem, log),
+        }
     }
 
     /// Tells backlings, and ends the test.

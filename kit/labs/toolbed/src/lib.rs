@@ -35,18 +35,10 @@ mod tests;
 mod tool;
 mod wrapper;
 
-use std::io::Write;
-
 pub use process::Process;
 pub use serve::{Terminal, serve};
+pub use test_events::running as announce;
 pub use tool::{Output, Tool};
-
-/// Shows a slow command on the status line of backlings, until the next one starts or a test ends.
-pub fn announce(command: &str) {
-    // Unlike `eprintln!`, this isn't captured until the test ends.
-    let line = format!("lab command: {command}\n");
-    std::io::stderr().write_all(line.as_bytes()).ok();
-}
 
 /// Returns one of the environment variables that backlings sets for a lab.
 ///

@@ -60,7 +60,7 @@ pub(crate) struct StacksFile(TempDir);
 impl StacksFile {
     /// Tells a program about a new file, if a wait could report its stacks.
     pub(crate) fn offer_to(command: &mut Command) -> Option<Self> {
-        if !test_events::is_enabled() || !signal::are_stacks_harmless() {
+        if !test_events::reports_waits() || !signal::are_stacks_harmless() {
             return None;
         }
 

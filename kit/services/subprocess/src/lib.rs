@@ -32,7 +32,7 @@
 //! - `BACKLINGS_STAGE`, `BACKLINGS_SERVE_COMMAND`, `BACKLINGS_REPLAY_DIR` and
 //!   `BACKLINGS_REPLAY_DIR_SHOWN` are for failure reports; see [`replay`].
 //! - `BACKLINGS_STACK_SIGNAL` is the number of the signal that makes the program print its stacks.
-//! - If `BACKLINGS_EVENTS` names a file, long waits report themselves there; see [`test_events`]. A Python
+//! - If a learner is watching the run, long waits report themselves as events; see [`test_events`]. A Python
 //!   program then gets `BACKLINGS_STACKS_FILE`, so that its stacks stay out of its log.
 //!
 //! # Limitations

@@ -1,4 +1,16 @@
-//! Tells backlings what a running test is doing, so that the learner doesn't wait at a silent screen.
+//! Tells backlings why a test failed and what it is doing, so that backlings needn't read its messages.
+//!
+//! ```should_panic
+//! use test_events::{Facts, Kind};
+//!
+//! let message = "compose.yaml has no service named `db`";
+//! Facts::about(message).place("compose.yaml", 1).report();
+//!
+//! // This is short for facts that only have a kind.
+//! panic!("{}", Kind::Timeout.of("the database didn't start in time".into()));
+//! ```
+//!
+//! A long wait reports itself, so that the learner doesn't sit at a silent screen:
 //!
 //! ```
 //! use std::time::Duration;
@@ -10,14 +22,19 @@
 //! drop(wait);
 //! ```
 //!
-//! Events are appended to the file that `BACKLINGS_EVENTS` names. Without that variable, this crate does
-//! nothing. `docs/reference/events.md` defines the format.
+//! Events are appended to the file that `BACKLINGS_EVENTS` names. Without that variable, notices go to
+//! stderr, and the rest does nothing. `docs/reference/events.md` defines the format.
 
-mod event;
+mod facts;
 mod file;
+mod json;
+mod notices;
 mod open_waits;
 mod wait;
+mod wait_event;
 
-pub use event::{Activity, Inspection};
-pub use file::{VARIABLE, is_enabled};
+pub use facts::{Facts, Kind};
+pub use file::{VARIABLE, reports_waits};
+pub use notices::{has_noted, note, program_failed, program_killed, running};
 pub use wait::{Wait, has_stalled, record_received};
+pub use wait_event::{Activity, Inspection};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::thread::{self, Thread, ThreadId};
 use std::time::{Duration, Instant};
 
-use crate::event::{Activity, Event, Inspection};
+use crate::wait_event::{Activity, Event, Inspection};
 
 /// A wait is first reported when it has lasted this long.
 const DELAY: Duration = Duration::from_millis(1500);

@@ -5,9 +5,9 @@ use std::sync::{Arc, Mutex, MutexGuard, Once, PoisonError};
 use std::thread::{self, ThreadId};
 use std::time::{Duration, Instant};
 
-use crate::event::Inspection;
-use crate::file::{self, is_enabled};
+use crate::file::{self, reports_waits};
 use crate::open_waits::{OpenWait, OpenWaits};
+use crate::wait_event::Inspection;
 
 /// A wait with at most this limit is never reported. It would end soon after its report, and tests use
 /// such limits to check that something doesn't happen.
@@ -32,7 +32,7 @@ impl Wait {
     pub fn begin(expected: impl Display, limit: Duration) -> Self {
         static REPORTER: Once = Once::new();
 
-        if !is_enabled() || limit <= SHORT_LIMIT {
+        if !reports_waits() || limit <= SHORT_LIMIT {
             return Self { id: None };
         }
 
@@ -72,7 +72,7 @@ impl Drop for Wait {
 
         let mut waits = waits();
         if let Some(event) = waits.end(id) {
-            file::append(&event);
+            file::append(event.to_json());
         }
     }
 }
@@ -80,7 +80,7 @@ impl Drop for Wait {
 /// Says in one line what has arrived so far, for the innermost wait of the current thread. `describe` is
 /// only called if there is such a wait.
 pub fn record_received(describe: impl FnOnce() -> String) {
-    if !is_enabled() {
+    if !reports_waits() {
         return;
     }
     let Some(id) = waits().current() else {
@@ -121,7 +121,7 @@ fn report(id: u64) {
 
     let mut waits = waits();
     if let Some(event) = waits.report(id, Instant::now()) {
-        file::append(&event);
+        file::append(event.to_json());
     }
 }
 

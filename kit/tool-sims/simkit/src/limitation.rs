@@ -18,6 +18,8 @@ use std::panic::{self, PanicHookInfo};
 use std::sync::{Mutex, Once};
 use std::thread::{self, ThreadId};
 
+use test_events::Kind;
+
 use crate::note;
 
 const MARKER: &str = "This is a limitation of the simulator";
@@ -27,14 +29,12 @@ static RECORDED: Mutex<Vec<(ThreadId, String)>> = Mutex::new(Vec::new());
 
 /// Says that the simulator doesn't support `what`, and how to `rewrite` the file without it.
 ///
-/// `what` is a noun phrase, and `rewrite` is one or more complete sentences. backlings looks for
-/// "This is a limitation of the simulator" in a failure message, and then doesn't count the run as
-/// a failed attempt.
+/// `what` is a noun phrase, and `rewrite` is one or more complete sentences. If a failure's message
+/// contains the result, backlings doesn't count the run as a failed attempt.
 pub fn message(what: &str, rewrite: &str) -> String {
-    format!(
-        "the simulator does not support {what}.\n\
-         {MARKER}, and your file may be valid. {rewrite}"
-    )
+    let limitation = format!("{MARKER}, and your file may be valid.");
+    let limitation = Kind::Unsupported.of(limitation);
+    format!("the simulator does not support {what}.\n{limitation} {rewrite}")
 }
 
 /// Records that the simulator went past `what` without modeling it, although it could decide the

@@ -24,7 +24,7 @@ const TAMPERED: &str = "tampered ";
 #[derive(PartialEq, Eq)]
 pub(crate) struct Receipts {
     /// The directory that the tests write their receipts to.
-    pub(super) dir: PathBuf,
+    pub(in crate::context) dir: PathBuf,
     pub(super) key: (u64, u64),
     /// The name of the Rust module or the Go package that contains the secrets.
     pub(super) module: String,

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
+use crate::runner::kit_events::{KitEvents, KitReport};
 use crate::toolchains::rust::libtest::report::TestResult;
 use crate::verdict::markers::TODO_PREFIX;
 use crate::{Diagnostic, Failure, JudgeStep, Level, Location, Request, Stack};
@@ -64,6 +65,7 @@ pub(crate) struct Report {
     /// How long the build took, if there was one.
     pub(crate) compile: Duration,
     pub(crate) notes: Vec<String>,
+    pub(super) kit: KitReport,
     /// All of the file's tests, whether or not the filter selects them.
     pub(super) listed: Vec<String>,
     selected: usize,
@@ -84,6 +86,7 @@ impl Report {
         &mut self,
         line: &[u8],
         request: &Request<'_>,
+        kit_events: &mut KitEvents,
         on: &mut dyn FnMut(JudgeStep),
     ) {
         let Ok(event) = serde_json::from_slice(line) else {
@@ -155,10 +158,12 @@ impl Report {
                     output: self.output.trim_end().into(),
                     details: traceback,
                     stack: trace,
-                    trace: None,
-                    rules: None,
+                    ..Failure::default()
                 };
-                on(JudgeStep::Failed(failure.clone()));
+
+                kit_events.update();
+                let reported = &kit_events.report.failures;
+                on(JudgeStep::Failed(reported.describe(&name, failure.clone())));
                 self.end(name, TestResult::Described(failure));
             }
         }

@@ -12,6 +12,7 @@ use backlings_base::supervise::{Cancelled, Job, Outcome, Stream, Supervisor, Ter
 use backlings_course::Exercise;
 
 use crate::external::line_buffer::LineBuffer;
+use crate::runner::kit_events::KitEvents;
 use crate::runner::part_order::test_in_order;
 use crate::runner::{self, Results, failure};
 use crate::verdict::environment_error::remedy;
@@ -46,6 +47,8 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
     let exercise = request.exercise;
     let mut lines = LineBuffer::default();
     let mut report = Report::default();
+    let mut job = job.clone();
+    let mut events = KitEvents::listen(&request.judge.events_dir()?, &mut job)?;
 
     let outcome = request.cancel.with_child(|stop| {
         let mut on_step = |step: JudgeStep| match &step {
@@ -56,10 +59,10 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
             }
             _ => request.report(step),
         };
-        supervisor.run(job, stop, &mut |stream, bytes| {
+        supervisor.run(&job, stop, &mut |stream, bytes| {
             if stream == Stream::Out {
                 lines.push(bytes, &mut |line| {
-                    report.read(&line.head, request, &mut on_step)
+                    report.read(&line.head, request, &mut events, &mut on_step)
                 });
             }
         })
@@ -75,6 +78,7 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
     if !report.is_ready {
         return Err(startup_error(exercise, &outcome).into());
     }
+    report.kit = events.finish();
     Ok((report, outcome))
 }
 
@@ -140,6 +144,7 @@ fn fill(request: &Request<'_>, verdict: &mut Verdict, report: Report, outcome: &
         stopped: outcome.termination == Termination::Cancelled,
         abnormal_exit: abnormal_exit.map(|exit| (exit, report.running)),
         output: output.into(),
+        kit: report.kit,
         left_behind: outcome.left_behind,
         wall: outcome.wall,
         processor: outcome.cpu,

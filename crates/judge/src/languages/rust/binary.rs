@@ -25,6 +25,7 @@ pub(crate) fn test(
     let cancel = request.cancel;
 
     let scratch = judge.scratch_dir(exercise)?;
+    let events_dir = judge.events_dir()?;
     let format = judge.workarounds().format;
     let lab_variables = verdict.lab_variables.clone();
     let data = built.and_then(|built| built.stage.data.as_deref());
@@ -55,6 +56,7 @@ pub(crate) fn test(
             backtrace: false,
             format,
             scratch: &scratch,
+            events_dir: &events_dir,
             data,
             plan: &judge.plan,
             scheduling: binary.scheduling.as_ref(),

@@ -10,7 +10,6 @@ use backlings_base::supervise::Cancelled;
 use backlings_course::Runner;
 
 use super::prints;
-use crate::runner::failure::is_deadline;
 use crate::sources::source_lines;
 use crate::verdict::markers::{BLOCKED, CONTEXT_LINE};
 use crate::{
@@ -72,10 +71,7 @@ fn locate_deadline(
     request: &Request<'_>,
     verdict: &Verdict,
 ) -> Result<Option<Box<Hang>>, Cancelled> {
-    let Some(first) = verdict
-        .first_failure()
-        .filter(|it| is_deadline(&it.message))
-    else {
+    let Some(first) = verdict.first_failure().filter(|it| it.facts.ends_run) else {
         return Ok(None);
     };
 

@@ -33,6 +33,7 @@ fn failure(name: &str) -> Failure {
         stack: None,
         trace: None,
         rules: None,
+        facts: Box::default(),
     }
 }
 

@@ -52,6 +52,7 @@ impl Case {
             stack: None,
             trace: None,
             rules: None,
+            facts: Box::default(),
             output: it.output,
         };
         let mistake = |hint| KnownMistake {

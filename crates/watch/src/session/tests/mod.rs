@@ -86,6 +86,7 @@ fn failure() -> Failure {
         stack: None,
         trace: None,
         rules: None,
+        facts: Box::default(),
     }
 }
 

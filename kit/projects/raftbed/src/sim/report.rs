@@ -1,8 +1,8 @@
 //! Failure reports, and the files that go with them.
 
-use std::io::{self, Write};
+use std::io;
 use std::path::Path;
-use std::sync::{Mutex, Once};
+use std::sync::Mutex;
 use std::{fs, iter};
 
 use subprocess::report::{log_section, section};
@@ -318,7 +318,6 @@ impl Simulation {
 
     /// Gives the input of the busiest process to a new one, and tells the learner if the output differs.
     pub(super) fn note_nondeterminism(&self) {
-        static NOTE: Once = Once::new();
         let processes = self.timeline.processes();
         let Some(steps) = processes.values().max_by_key(|steps| steps.len()) else {
             return;
@@ -333,11 +332,11 @@ impl Simulation {
             Err(_) => true,
         };
         if steps.iter().take(2_000).find(differs).is_some() {
-            // Unlike `eprintln!`, this isn't captured, so the note is also shown if the test passes.
-            let note = "simulator note: Your node gave different output for the same input, so \
-                        a seed may not replay a failure. Does it iterate over a hash map or a \
-                        set, or use the real clock or its own random numbers?\n";
-            NOTE.call_once(|| drop(io::stderr().write_all(note.as_bytes())));
+            test_events::note(
+                "Your node gave different output for the same input, so a seed may not replay a \
+                 failure. Does it iterate over a hash map or a set, or use the real clock or its \
+                 own random numbers?",
+            );
         }
     }
 }

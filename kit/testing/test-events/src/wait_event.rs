@@ -1,6 +1,8 @@
-//! The events, and their encoding as JSON.
+//! The events of a wait.
 
 use std::time::Duration;
+
+use crate::json::Object;
 
 /// Whether a program is using the CPU.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,8 +38,8 @@ pub(crate) enum Event {
 }
 
 impl Event {
-    pub(crate) fn to_json(&self) -> String {
-        let object = match self {
+    pub(crate) fn to_json(&self) -> Object {
+        match self {
             Self::Waiting {
                 id,
                 test,
@@ -48,17 +50,16 @@ impl Event {
             } => {
                 let inspection = inspection.as_ref();
                 Object::new("waiting")
-                    .number("id", (*id).into())
-                    .text("test", test.as_deref())
-                    .text("expected", Some(expected))
-                    .text("received", received.as_deref())
-                    .number("remaining_ms", remaining.as_millis())
-                    .text("program", inspection.map(|it| it.activity.name()))
-                    .text("stacks", inspection.and_then(|it| it.stacks.as_deref()))
+                    .literal("id", id)
+                    .optional_text("test", test.as_deref())
+                    .text("expected", expected)
+                    .optional_text("received", received.as_deref())
+                    .literal("remaining_ms", remaining.as_millis())
+                    .optional_text("program", inspection.map(|it| it.activity.name()))
+                    .optional_text("stacks", inspection.and_then(|it| it.stacks.as_deref()))
             }
-            Self::WaitEnded { id } => Object::new("wait_ended").number("id", (*id).into()),
-        };
-        object.finish()
+            Self::WaitEnded { id } => Object::new("wait_ended").literal("id", id),
+        }
     }
 }
 
@@ -69,44 +70,6 @@ impl Activity {
             Self::Idle => "idle",
         }
     }
-}
-
-/// A JSON object without its closing brace.
-struct Object(String);
-
-impl Object {
-    fn new(kind: &str) -> Self {
-        Self(format!("{{\"event\":{}", quote(kind)))
-    }
-
-    fn number(self, key: &str, value: u128) -> Self {
-        Self(format!("{},\"{key}\":{value}", self.0))
-    }
-
-    /// Leaves out the key if there is no value.
-    fn text(self, key: &str, value: Option<&str>) -> Self {
-        match value {
-            Some(value) => Self(format!("{},\"{key}\":{}", self.0, quote(value))),
-            None => self,
-        }
-    }
-
-    fn finish(self) -> String {
-        self.0 + "}"
-    }
-}
-
-fn quote(text: &str) -> String {
-    let mut quoted = String::from('"');
-    for character in text.chars() {
-        match character {
-            '"' | '\\' => quoted.extend(['\\', character]),
-            '\n' => quoted += "\\n",
-            ..' ' => quoted += &format!("\\u{:04x}", u32::from(character)),
-            _ => quoted.push(character),
-        }
-    }
-    quoted + "\""
 }
 
 #[cfg(test)]
@@ -151,12 +114,7 @@ mod tests {
             Event::WaitEnded { id: 7 },
         ];
 
-        let examples = Vec::from_iter(include_str!("../examples.jsonl").lines());
-        assert_eq!(examples, events.map(|event| event.to_json()));
-    }
-
-    #[test]
-    fn control_characters_are_escaped() {
-        assert_eq!(quote("\r\t\x1b"), r#""\u000d\u0009\u001b""#);
+        let examples = crate::json::examples(&["waiting", "wait_ended"]);
+        assert_eq!(examples, events.map(|event| event.to_json().finish()));
     }
 }
