@@ -79,6 +79,18 @@ fn each_stage_gets_a_commit_that_says_whose_code_it_is() {
 }
 
 #[test]
+fn an_export_names_the_stages_that_came_from_the_reference() {
+    let project = TestProject::with_script_project();
+    pass(&project, "one", "my one");
+    let own = project.succeed(&["export", "one", "../own"]);
+    assert!(!own.contains("reference"), "{own}");
+
+    project.succeed(&["solution", "two", "--spoil", "--take"]);
+    let taken = project.succeed(&["export", "two", "../taken"]);
+    assert_has(&taken, "Stages with the reference's code: one, two");
+}
+
+#[test]
 fn a_regression_pass_gets_no_commit_and_does_not_undo_a_take() {
     if skip_without_git() {
         return;

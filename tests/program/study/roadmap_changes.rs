@@ -226,7 +226,7 @@ fn setup_and_watch_mode_say_which_server_is_missing() {
         command
     };
     let init = ["init", "workspace", "--track=track", "--roadmap=short"];
-    let summary = "Skipping 1 exercise (about 1 h) until you install Redis.";
+    let summary = "1 exercise (about 1 h) will wait until you install Redis.";
     for args in [&init[..], &["roadmap"]] {
         let text = one_line(&stdout(&command(args).output().unwrap()));
         assert!(

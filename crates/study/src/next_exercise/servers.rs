@@ -37,7 +37,7 @@ impl<'c> Waiting<'c> {
     pub fn summary(&self) -> String {
         let products: Vec<_> = self.products().into_iter().map(|it| it.product).collect();
         format!(
-            "Skipping {} until you install {}.",
+            "{} will wait until you install {}.",
             amount(&self.0),
             and_list(&products)
         )

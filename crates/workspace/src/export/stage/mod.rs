@@ -49,6 +49,8 @@ pub fn export_stage(
     let timeline = archive.timeline()?;
     let has_new_readme = readme::replace(&archive, &timeline.now, &mut tree)?;
 
+    let reference_note = reference_note(archive.stages, &timeline);
+
     // The commits come last, because those in a repository that was already there can't be taken back.
     let mut notes = write_or_clean_up(dir, || {
         tree.write(dir)
@@ -60,6 +62,7 @@ pub fn export_stage(
         }
     })?;
 
+    notes.extend(reference_note);
     if has_new_readme {
         notes.push("Its README.md is new, and describes the stages so far.".into());
     } else if let Err(error) = config {
@@ -67,6 +70,19 @@ pub fn export_stage(
     }
     notes.extend(omissions(listing, dir)?);
     Ok(notes)
+}
+
+/// Names the stages that aren't the learner's work, because the copy may end up in a portfolio.
+fn reference_note(stages: &[&Exercise], timeline: &Timeline<'_>) -> Option<String> {
+    let taken = timeline.now.taken.iter();
+    let names = Vec::from_iter(taken.map(|&index| stages[index].name.clone()));
+    if names.is_empty() {
+        return None;
+    }
+    Some(format!(
+        "Stages with the reference's code: {}",
+        first_few(&names)
+    ))
 }
 
 /// A listing only knows the workspace's `.gitignore` files, so this applies the rest of Git's rules.
