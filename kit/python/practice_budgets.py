@@ -11,6 +11,7 @@ from typing import Any
 
 from practice_results import (
     Argument,
+    Forbidden,
     OverBudget,
     Rejected,
 )
@@ -107,7 +108,7 @@ def forbidding(*names: str) -> Callable[..., Any]:
 
         result = _profiled(record, function, *args)
         if found := sorted(used.intersection(names)):
-            raise OverBudget(f"used `{found[0].lstrip('_')}`, which this exercise doesn't allow")
+            raise Forbidden(f"used `{found[0].lstrip('_')}`, which this exercise doesn't allow")
         return result
 
     return call

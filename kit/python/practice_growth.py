@@ -14,6 +14,7 @@ from math import log2
 from random import Random
 from typing import Any
 
+from practice_events import report
 from practice_interpreter import DEEP, limited
 from practice_results import Rejected
 
@@ -106,6 +107,7 @@ class _Growth:
     def check(self, small: int, large: int) -> None:
         """Raises a failure only if a second attempt confirms it."""
         if self._attempt(small, large) and (confirmed := self._attempt(small, large)):
+            report(str(confirmed), kind="work_limit")
             raise confirmed
 
     def _attempt(self, small: int, large: int) -> AssertionError | None:

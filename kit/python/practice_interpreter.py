@@ -14,7 +14,8 @@ from traceback import walk_tb
 from types import FrameType
 from typing import Any
 
-from practice_results import Rejected, show
+from practice_events import begin_test, report
+from practice_results import Rejected, report_comparison, show
 
 __unittest = __tracebackhide__ = True  # unittest and pytest omit this file from tracebacks.
 
@@ -154,6 +155,18 @@ def _print_failed_call(error: BaseException, test_file: str) -> None:
             return
 
 
+def _explain(error: Rejected) -> str:
+    """Reports why a call was rejected, and returns the reason."""
+    if not error.args:
+        # After an infinite loop, each of the remaining tests would use up its time too.
+        report(TOO_SLOW, kind="cpu_limit", ends_run=True)
+        return TOO_SLOW
+
+    if error.kind:
+        report(str(error), kind=error.kind)
+    return str(error)
+
+
 def supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
     """Runs a test on a thread with a large stack, and interrupts calls that run out of time."""
 
@@ -161,6 +174,7 @@ def supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
     def run(self: Any) -> None:
         if _debugging():
             return test(self)
+        begin_test(self._testMethodName)
         # The test has only passed once it has returned, whatever its thread claims.
         errors: list[BaseException] = [AssertionError("the test ended early")]
 
@@ -169,7 +183,7 @@ def supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
                 test(self)
                 errors.clear()
             except Rejected as error:
-                failure = AssertionError(str(error) or TOO_SLOW)
+                failure = AssertionError(_explain(error))
                 failure.__context__, failure.__suppress_context__ = error, True
                 errors.append(failure)
             except BaseException as error:
@@ -184,6 +198,9 @@ def supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
         else:
             work()
         if errors:
+            if isinstance(errors[-1], AssertionError):
+                with suppress(Exception):  # The answer's own assertion can have any object.
+                    report_comparison(str(errors[-1]))
             raise errors.pop()
 
     return run
@@ -199,7 +216,7 @@ def attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> Any
     except NotImplementedError:
         raise
     except Rejected as error:
-        raise AssertionError(f"{describe(not error.args)}{str(error) or TOO_SLOW}") from None
+        raise AssertionError(describe(not error.args) + _explain(error)) from None
     except (Exception, SystemExit) as error:
         frames, entry = deque[Any](maxlen=8), error.__traceback__
         while entry:

@@ -9,6 +9,8 @@ from collections.abc import Callable, MappingView, Sequence
 from functools import partial
 from typing import Any
 
+from practice_events import Kind, report
+
 __unittest = __tracebackhide__ = True  # unittest and pytest omit this file from tracebacks.
 
 SCALARS = {int, float, str, bool, type(None)}
@@ -16,6 +18,8 @@ SCALARS = {int, float, str, bool, type(None)}
 
 class Rejected(BaseException):
     """Fails a call with this message. `except Exception` doesn't catch it."""
+
+    kind: Kind | None = None
 
     @property
     def is_hang(self) -> bool:
@@ -26,11 +30,20 @@ class Rejected(BaseException):
 class Stuck(Rejected):
     """Fails a call that would never return."""
 
+    kind = "blocked"
     is_hang = True
 
 
 class OverBudget(Rejected):
     """Fails a call that used too much memory or too many operations, not counting its output."""
+
+    kind: Kind | None = "work_limit"
+
+
+class Forbidden(OverBudget):
+    """Fails a call that used a certain function, which says more than exceeding a limit does."""
+
+    kind = None
 
 
 class Argument:
@@ -128,6 +141,15 @@ def show_call(name: str, args: Sequence[Any]) -> str:
 def expecting(call: str, expected: Any) -> str:
     """Returns a failure message up to the actual result."""
     return f"{call}\nexpected: {show(expected)}\nactual:   "
+
+
+def report_comparison(message: str) -> None:
+    """Reports the parts of a message in the layout of `expecting`, which tests may also write."""
+    call, _, results = message.partition("\nexpected: ")
+    expected, label, actual = results.partition("\nactual:   ")
+    if label:
+        kind: Kind | None = "work_limit" if expected.startswith("at most ") else None
+        report(message, kind=kind, input=call, expected=expected, actual=actual)
 
 
 def show_actual(returned: Any, expected: Any) -> str:

@@ -178,10 +178,11 @@ class SharedCode(unittest.TestCase):
 
         packages = {file.parent.name for file in ROOT.glob("kit/go/*/*.go")}
         imported = set(re.findall(r'"kit/(\w+)"', source(Language.GO)))
-        # The judge itself runs `runtests`.
-        self.assertEqual(packages - imported, {"runtests"})
+        # The judge itself runs `runtests`, and the other packages import `events`.
+        self.assertEqual(packages - imported, {"runtests", "events"})
 
-        python = source(Language.PYTHON) + (ROOT / "kit/python/practice.py").read_text("utf-8")
+        helpers = (file.read_text("utf-8") for file in ROOT.glob("kit/python/practice*.py"))
+        python = source(Language.PYTHON) + "".join(helpers)
         modules = {file.stem for file in ROOT.glob("kit/python/*.py")}
         self.assertEqual(modules - set(re.findall(r"(?:from|import) (\w+)", python)), set())
 

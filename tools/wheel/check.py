@@ -129,9 +129,6 @@ def summarize(verdict: Json, kind: str) -> str:
     """Returns what must be the same in two runs. Other messages may have ports and times."""
     failures = sorted(verdict["failures"], key=lambda it: str(it["test"]))
     for failure in failures:
-        # The kit's lines on a seed, a schema or keys are part of the output, not the message,
-        # for whichever test panics first.
-        failure["message"] = re.sub(r"\nthis was .*", "", failure["message"])
         # A lab's schema or key prefix is named after the process.
         failure["message"] = re.sub(r"\blab[_:]\d+[_:]\d+", "lab_N", failure["message"])
         if kind == "python":

@@ -2,9 +2,8 @@
 
 use backlings_base::text;
 use backlings_course::Exercise;
-use backlings_judge::markers::CONTEXT_LINE;
 use backlings_judge::{
-    CpuUse, Failure, Frame, Hang, HangState, Prints, Request, Trace, TraceKind, Verdict,
+    CpuUse, Facts, Failure, Frame, Hang, HangState, Prints, Request, Trace, TraceKind, Verdict,
 };
 
 use crate::traces::exercise::{self, STOPPED_IN_LOOP};
@@ -60,13 +59,17 @@ fn add_hang(request: &Request<'_>, hang: Hang, verdict: &mut Verdict) {
     let message = if hang.input.is_empty() {
         "the test didn't finish".into()
     } else {
-        format!("{CONTEXT_LINE}{}", hang.input)
+        format!("while testing: {}", hang.input)
     };
     verdict.failures.push(Failure {
         test: hang.test,
         message,
         location: trace.frame.as_ref().map(Frame::location),
         output: hang.output,
+        facts: Box::new(Facts {
+            input: Some(hang.input),
+            ..Facts::default()
+        }),
         trace: Some(Box::new(trace)),
         ..Failure::default()
     });

@@ -11,13 +11,23 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
+
+	"kit/events"
 )
 
-// Fail ends the test with two descriptions, in the same layout as the other assertions.
+// Fail ends the test with two descriptions, in the same layout as the other assertions. An expected
+// result that starts with "at most" is a limit on the code's work.
 func Fail(t testing.TB, what, expected, actual string) {
 	t.Helper()
-	t.Fatalf("%s\nexpected: %s\nactual:   %s", what, expected, actual)
+	start := what + "\nexpected: " + expected + "\nactual:   "
+	facts := events.Facts{Quote: start, Input: what, Expected: expected, Actual: actual}
+	if strings.HasPrefix(expected, "at most ") {
+		facts.Kind = events.WorkLimit
+	}
+	events.Report(t, facts)
+	t.Fatalf("%s%s", start, actual)
 }
 
 // Equal compares values deeply. Unlike reflect.DeepEqual, it accepts what a caller wouldn't tell

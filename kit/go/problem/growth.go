@@ -2,6 +2,7 @@ package problem
 
 import (
 	"fmt"
+	"io"
 	"iter"
 	"math"
 	"math/rand/v2"
@@ -12,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"kit/events"
 )
 
 // practice_growth.py and counted::growth follow the same method, which the authoring guide describes
@@ -72,9 +75,15 @@ func Growth(t testing.TB, rule Complexity, small, large int, unit string) iter.S
 		}}
 
 		if failure := g.check(small, large); failure != "" {
-			abort(t, os.Stdout, failure)
+			abortForGrowth(t, os.Stdout, failure)
 		}
 	}
+}
+
+func abortForGrowth(t testing.TB, stdout io.Writer, message string) {
+	t.Helper()
+	events.Report(t, events.Facts{Quote: message, Kind: events.WorkLimit})
+	abort(t, stdout, message)
 }
 
 type growth struct {
@@ -185,7 +194,7 @@ type allowance struct {
 var currentTrial *trial
 
 // supervise times a call, and replaces its fixed time limit.
-func (tr *trial) supervise(t testing.TB, describe func(overLimit bool) string, work func()) {
+func (tr *trial) supervise(t testing.TB, describe func(overLimit bool) expectation, work func()) {
 	t.Helper()
 	var elapsed, user time.Duration
 	timed := func() {
@@ -210,7 +219,7 @@ func (tr *trial) supervise(t testing.TB, describe func(overLimit bool) string, w
 
 	allowed := tr.limits[len(tr.times)]
 	tooSlow := func() string {
-		input, _, _ := strings.Cut(describe(true), "\n")
+		input, _, _ := strings.Cut(describe(true).input, "\n")
 		return allowed.exceeded + "\ninput: " + input
 	}
 	l := large

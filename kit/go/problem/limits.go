@@ -12,6 +12,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"kit/events"
 )
 
 // A usage is an amount of CPU time, and of stack and heap bytes. The heap includes garbage.
@@ -57,16 +59,38 @@ var configureRuntime = sync.OnceFunc(func() {
 	debug.SetMaxStack(1 << 30)
 })
 
-// A rejection is the panic with which Reject ends a call.
-type rejection string
 
 // Reject fails the running call from inside a wrapper, a fake or a sequence. The message takes the
-// place of the actual result, as in "called knows more than 500 times".
-func Reject(format string, args ...any) { panic(rejection(fmt.Sprintf(format, args...))) }
+// place of the actual result, as in "a graph with the unknown value 7".
+func Reject(format string, args ...any) { panic(rejection{actual: fmt.Sprintf(format, args...)}) }
 
-// supervise runs work, and ends the test if it panics or exceeds a limit. describe returns the
-// failure message up to the actual result.
-func supervise(t testing.TB, l limits, describe func(overLimit bool) string, work func()) {
+// OverBudget is like [Reject], for a call that needs more work or memory than a rule allows.
+func OverBudget(format string, args ...any) {
+	panic(rejection{events.WorkLimit, fmt.Sprintf(format, args...)})
+}
+
+// A rejection takes the place of a call's result. It is also the panic with which Reject ends a call.
+type rejection struct {
+	kind   events.Kind
+	actual string
+}
+
+// An expectation is what a failure shows before the actual result. A sequence may expect nothing.
+type expectation struct{ input, expected string }
+
+// report reports that a call was rejected, and returns the message.
+func (e expectation) report(t testing.TB, r rejection) string {
+	start := e.input
+	if e.expected != "" {
+		start += "\nexpected: " + e.expected
+	}
+	start += "\nactual:   "
+	events.Report(t, events.Facts{Quote: start, Kind: r.kind, Input: e.input, Expected: e.expected, Actual: r.actual})
+	return start + r.actual
+}
+
+// supervise runs work, and ends the test if it panics or exceeds a limit.
+func supervise(t testing.TB, l limits, describe func(overLimit bool) expectation, work func()) {
 	t.Helper()
 	if currentTrial != nil && l == large {
 		currentTrial.supervise(t, describe, work)
@@ -75,7 +99,7 @@ func supervise(t testing.TB, l limits, describe func(overLimit bool) string, wor
 	enforce(t, l, describe, work)
 }
 
-func enforce(t testing.TB, l limits, describe func(overLimit bool) string, work func()) {
+func enforce(t testing.TB, l limits, describe func(overLimit bool) expectation, work func()) {
 	t.Helper()
 	configureRuntime()
 	markCall()
@@ -85,14 +109,14 @@ func enforce(t testing.TB, l limits, describe func(overLimit bool) string, work 
 	}
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
-	done, start := make(chan string, 1), usageSince(usage{})
+	done, start := make(chan *rejection, 1), usageSince(usage{})
 	go attempt(work, done)
 	var previous, lastIdleCheck usage
 	for polls := 1; ; polls++ {
 		select {
 		case failure := <-done:
-			if failure != "" {
-				t.Fatalf("%s\nactual:   %s", describe(false), failure)
+			if failure != nil {
+				t.Fatalf("%s", describe(false).report(t, *failure))
 			}
 			return
 		case <-ticker.C:
@@ -101,14 +125,15 @@ func enforce(t testing.TB, l limits, describe func(overLimit bool) string, work 
 		stall := max(0, used.cpu-previous.cpu-maxCPUPerPoll)
 		start.cpu, used.cpu = start.cpu+stall, used.cpu-stall
 		if used.cpu > l.cpu && l.tooSlow != nil {
-			abort(t, stdout, (*l.tooSlow)())
+			abortForGrowth(t, stdout, (*l.tooSlow)())
 		}
 		if used.cpu > l.cpu || used.stack > l.stack || used.heap > l.heap {
-			abort(t, stdout, describe(true)+"\nactual:   "+l.explain(used, previous))
+			abort(t, stdout, describe(true).report(t, l.explain(used, previous)))
 		}
 		if polls%idlePolls == 0 {
 			if used.cpu-lastIdleCheck.cpu < idleCPU && isDeadlocked() {
-				abort(t, stdout, describe(true)+"\nactual:   didn't return (a deadlock)"+whereStopped("while blocked"))
+				deadlock := rejection{events.Blocked, "didn't return (a deadlock)" + whereStopped("while blocked")}
+				abort(t, stdout, describe(true).report(t, deadlock))
 			}
 			lastIdleCheck = used
 		}
@@ -116,21 +141,21 @@ func enforce(t testing.TB, l limits, describe func(overLimit bool) string, work 
 	}
 }
 
-// attempt sends the reason why work failed, or an empty string.
-func attempt(work func(), done chan<- string) {
-	failure := "called runtime.Goexit"
+// attempt sends the reason why work failed, or nil.
+func attempt(work func(), done chan<- *rejection) {
+	failure := &rejection{actual: "called runtime.Goexit"}
 	defer func() {
 		switch cause := recover().(type) {
 		case nil:
 		case rejection:
-			failure = string(cause)
+			failure = &cause
 		default:
-			failure = fmt.Sprint("panic: ", cause) + wherePanicked()
+			failure = &rejection{actual: fmt.Sprint("panic: ", cause) + wherePanicked()}
 		}
 		done <- failure
 	}()
 	work()
-	failure = ""
+	failure = nil
 }
 
 var samples = []metrics.Sample{{Name: "/memory/classes/heap/stacks:bytes"}, {Name: "/memory/classes/heap/objects:bytes"}}
@@ -144,19 +169,21 @@ func usageSince(start usage) usage {
 }
 
 // explain describes a call that has exceeded a limit, given its usage at the last two polls.
-func (l limits) explain(used, previous usage) string {
+func (l limits) explain(used, previous usage) rejection {
 	isDeep, isAllocating := used.stack > small.stack, used.heap > previous.heap+1<<16
 	switch {
 	case isDeep && l == small:
-		return "didn't return (an infinite recursion: check the base case, and that each call gets closer to it)" +
-			whereRecursing()
+		const recursion = "didn't return (an infinite recursion: check the base case, and that each call gets closer to it)"
+		return rejection{events.Timeout, recursion + whereRecursing()}
 	case used.heap > l.heap && !isDeep:
-		return l.exceeded + whereStopped(fmt.Sprintf("after it had allocated more than %d MiB", l.heap>>20))
+		when := fmt.Sprintf("after it had allocated more than %d MiB", l.heap>>20)
+		return rejection{events.WorkLimit, l.exceeded + whereStopped(when)}
 	case isDeep || l == large && !isAllocating:
 		// Tracing a deep stack takes seconds, and a loop that doesn't allocate may never be preempted.
-		return l.exceeded
+		return rejection{events.CPULimit, l.exceeded}
 	}
-	return l.exceeded + whereStopped(fmt.Sprintf("after %g s of CPU time", l.cpu.Seconds()))
+	when := fmt.Sprintf("after %g s of CPU time", l.cpu.Seconds())
+	return rejection{events.CPULimit, l.exceeded + whereStopped(when)}
 }
 
 // abort fails the test and ends the process, which is the only way to stop a goroutine.
@@ -193,7 +220,7 @@ func limitAllocations(maxKiB uint64, work func()) {
 	before := allocated()
 	work()
 	if allocated()-before > maxKiB<<10 {
-		Reject("allocated more than %d KiB", maxKiB)
+		OverBudget("allocated more than %d KiB", maxKiB)
 	}
 }
 

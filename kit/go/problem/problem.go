@@ -124,8 +124,8 @@ func (c Call) run(expected any) any {
 	for _, arg := range c.args {
 		args = append(args, reflect.ValueOf(clone(arg)))
 	}
-	supervise(c.t, c.limits, func(bool) string {
-		return c.describe() + "\nexpected: " + show(expected)
+	supervise(c.t, c.limits, func(bool) expectation {
+		return expectation{c.describe(), show(expected)}
 	}, func() {
 		limitAllocations(c.maxKiB, func() { returned = c.function.f.Call(args) })
 		for range c.times - 1 {

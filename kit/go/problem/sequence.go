@@ -36,7 +36,7 @@ type step struct {
 func Sequence(t testing.TB, calls func(*Steps)) {
 	t.Helper()
 	s := &Steps{}
-	supervise(t, small, func(bool) string { return s.describe() }, func() { calls(s) })
+	supervise(t, small, func(bool) expectation { return s.describe() }, func() { calls(s) })
 }
 
 // LargeSequence has the limits of [Function.Large], so compute costly expected values beforehand.
@@ -44,11 +44,12 @@ func Sequence(t testing.TB, calls func(*Steps)) {
 func LargeSequence(t testing.TB, summary string, calls func(*Steps)) {
 	t.Helper()
 	s := &Steps{}
-	supervise(t, large, func(overLimit bool) string {
+	supervise(t, large, func(overLimit bool) expectation {
 		if overLimit {
-			return summary + "\nexpected: all calls finish within the time limit"
+			return expectation{summary, "all calls finish within the time limit"}
 		}
-		return summary + "\n" + s.describe()
+		last := s.describe()
+		return expectation{summary + "\n" + last.input, last.expected}
 	}, func() { calls(s) })
 }
 
@@ -73,12 +74,12 @@ func (s *Steps) Equal(actual, expected any) {
 	if !equal(actual, expected) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.expected = "\nexpected: " + show(expected)
+		s.expected = show(expected)
 		Reject("%s%s", show(actual), firstDifference(actual, expected))
 	}
 }
 
-func (s *Steps) describe() string {
+func (s *Steps) describe() expectation {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	calls, start := []string{showCall(s.first.name, s.first.args)}, 1
@@ -92,7 +93,7 @@ func (s *Steps) describe() string {
 	}
 	last := len(calls) - 1
 	if last == 0 {
-		return calls[0] + s.expected
+		return expectation{calls[0], s.expected}
 	}
-	return calls[last] + "\nafter:    " + strings.Join(calls[:last], ", ") + s.expected
+	return expectation{calls[last] + "\nafter:    " + strings.Join(calls[:last], ", "), s.expected}
 }

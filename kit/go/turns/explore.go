@@ -37,6 +37,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"kit/events"
 )
 
 // watchdogInterval only affects how soon a stuck scenario is noticed, never the verdict.
@@ -67,6 +69,9 @@ func explore(t *testing.T, schedules int, testFunction any, scenario func(t *tes
 		}
 		// A failed assertion usually strands goroutines too, which isn't worth a second report.
 		if report := run(t, planFor(seed, schedules, reachedPoints()), scenario); report != "" && !t.Failed() {
+			if cause, _, _ := strings.Cut(report, "\n"); strings.HasPrefix(cause, "deadlock") {
+				events.Report(t, events.Facts{Quote: cause, Kind: events.Blocked})
+			}
 			t.Error(report)
 		}
 		if t.Failed() {

@@ -78,11 +78,11 @@ fn work_in_a_renamed_copy_is_pointed_out() {
 fn a_timeout_is_called_too_slow_only_if_small_inputs_pass() {
     let limit = "stopped after 9 operations on elements. Is there an infinite loop?";
     let test = |name: &str, input: &str| {
-        format!(
-            "#[test]\nfn {name}() {{ println!(\"while testing: {input}\"); panic!(\"{limit}\") }}\n"
-        )
+        let facts = format!("'test':'tests::{name}','kind':'operation_limit','input':'{input}'");
+        let event = format!("{{'event':'failure',{facts}}}");
+        format!("#[test]\nfn {name}() {{ report({event:?}); panic!({limit:?}) }}\n")
     };
-    let slow = "#[test]\nfn a() {}\n".to_string() + &test("b", "200,000 keys");
+    let slow = REPORT_EVENT.to_string() + "#[test]\nfn a() {}\n" + &test("b", "200,000 keys");
     let endless = slow.clone() + &test("c", "f([])");
     let project = TestProject::new(&[
         Exercise::rust("slow", "", "", &slow),

@@ -1,12 +1,13 @@
 //! Tests what a learner is told about a Rust test that exceeds a limit.
 
+use crate::support::kit::REPORT_EVENT;
 use crate::support::{Exercise, TestProject, assert_has_all, one_line};
 
 /// Like the course's tests, this one only reports its input after a panic.
 const REPORTS_INPUT: &str = r#"#[test]
 fn ends() {
     if let Err(panic) = std::panic::catch_unwind(|| super::count(7)) {
-        eprintln!("while testing: count(7)");
+        report("{'event':'failure','test':'tests::ends','input':'count(7)'}");
         std::panic::resume_unwind(panic);
     }
 }
@@ -23,7 +24,7 @@ fn failure(tests: &str, code: &str) -> String {
 fn an_infinite_loop_shows_its_input_its_line_and_its_output() {
     let code = "pub fn count(n: u32) {\n    println!(\"got {n}\");\n    while n > 0 {\n    }\n}";
     assert_has_all(
-        &failure(REPORTS_INPUT, code),
+        &failure(&[REPORTS_INPUT, REPORT_EVENT].concat(), code),
         &["Timed out", "count(7)", "first.rs:3", "got 7"],
     );
 }

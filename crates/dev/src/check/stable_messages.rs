@@ -43,14 +43,13 @@ mod tests {
 
     use super::*;
 
-    fn run(message: &str, output: &str) -> Verdict {
+    fn run(message: &str) -> Verdict {
         Verdict {
             kind: VerdictKind::TestsFailed,
             expected: vec!["a".into()],
             failures: vec![Failure {
                 test: "a".into(),
                 message: message.into(),
-                output: output.into(),
                 ..Failure::default()
             }],
             ..Verdict::empty("x", ContentHash::default())
@@ -64,8 +63,8 @@ mod tests {
 
     #[test]
     fn a_message_has_changed_only_if_every_run_agrees_on_the_new_one() {
-        let recorded = run("actual: 1", "");
-        let reworded = run("got: 1", "");
+        let recorded = run("actual: 1");
+        let reworded = run("got: 1");
 
         assert!(has_changed(
             &recorded,
@@ -73,18 +72,16 @@ mod tests {
         ));
         assert!(!has_changed(
             &recorded,
-            &[reworded.clone(), run("got: 2", "")]
+            &[reworded.clone(), run("got: 2")]
         ));
         assert!(!has_changed(&recorded, &[reworded, recorded.clone()]));
     }
 
     #[test]
-    fn the_order_in_which_tests_fail_changes_no_message() {
-        let first = run("actual: 1", "while testing: f(0)");
-        let later = run("actual: 1\nwhile testing: f(0)", "");
+    fn a_record_may_lack_what_followed_the_panic() {
+        let runs = [run("actual: 1\nwhile testing: f(0)")];
 
-        assert!(!has_changed(&first, std::slice::from_ref(&later)));
-        assert!(!has_changed(&later, std::slice::from_ref(&first)));
-        assert!(has_changed(&run("got: 1", ""), &[first, later]));
+        assert!(!has_changed(&run("actual: 1"), &runs));
+        assert!(has_changed(&run("got: 1"), &runs));
     }
 }

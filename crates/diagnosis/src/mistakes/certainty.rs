@@ -2,37 +2,28 @@
 //! algorithm fails the same test with the same message, and so does every service that loses data.
 
 use backlings_course::ExpectedFailure;
-use backlings_judge::markers::{self, OVER_LIMIT};
-use backlings_judge::{Certainty, Failure, Verdict, hashing};
+use backlings_judge::{Certainty, Failure, FailureKind, Verdict, hashing};
 
-/// How the kits and the runtimes report that there was no result to compare.
-const NO_RESULT: [&str; 10] = [
-    markers::ANY_TIMEOUT,
-    markers::NO_RETURN,
-    markers::DEADLOCK,
-    markers::NO_RESPONSE,
-    markers::CLOSED_CONNECTION,
-    markers::ANY_EXIT,
+/// The kinds of failures that have no result to compare, or only a status.
+const UNSPECIFIC_KINDS: [FailureKind; 6] = [
+    FailureKind::WrongStatus,
+    FailureKind::Blocked,
+    FailureKind::Timeout,
+    FailureKind::ClosedConnection,
+    FailureKind::Exit,
+    FailureKind::StartupExit,
+];
+
+/// How runtimes, libraries and servers word a failure without a result, or with a Boolean one.
+const UNSPECIFIC_PHRASES: [&str; 8] = [
+    "timed out",
+    "deadlock",
     "assertion failed: ",
     "RecursionError",
     "stack overflow",
     "overflowed its stack",
-];
-
-/// Results with so few possible values that unrelated mistakes produce the same one.
-const COARSE_RESULT: [&str; 4] = [
-    markers::EXPECTED_STATUS,
-    markers::WRONG_EXIT_STATUS,
     "left: true",
     "left: false",
-];
-
-/// How the kits report an exception, a panic or a missing return value.
-const CRASH: [&str; 4] = [
-    markers::PYTHON_EXCEPTION,
-    markers::RUST_PANIC,
-    markers::GO_PANIC,
-    markers::NONE_RESULT,
 ];
 
 /// Judges a match by the failures that the learner shares with the `known` wrong answer.
@@ -47,7 +38,7 @@ pub(super) fn of_match(
         .filter(|failure| known.tests.contains(&failure.test) && !failure.is_todo())
         .collect();
 
-    if !shared.is_empty() && shared.iter().all(|failure| failure.says(&OVER_LIMIT)) {
+    if !shared.is_empty() && shared.iter().all(|failure| failure.is_over_limit()) {
         return Certainty::RuleOnly;
     }
 
@@ -65,30 +56,46 @@ pub(super) fn of_match(
 
 /// Returns whether a failure's message would probably differ for another mistake.
 fn is_specific(failure: &Failure, verdict: &Verdict) -> bool {
-    let is_coarse = failure.says(&COARSE_RESULT) || failure.says(&markers::BOOLEAN_RESULTS);
-    if is_coarse || failure.says(&OVER_LIMIT) || failure.says(&NO_RESULT) {
+    // A remark may follow the result.
+    let actual = failure.facts.actual.as_deref().unwrap_or_default();
+    let actual = actual.lines().next().unwrap_or_default();
+
+    let is_boolean = matches!(actual, "true" | "false" | "True" | "False");
+    let is_unspecific =
+        UNSPECIFIC_KINDS.iter().any(|&kind| failure.is(kind)) || failure.says(&UNSPECIFIC_PHRASES);
+    if is_boolean || is_unspecific || failure.is_over_limit() {
         return false;
     }
 
-    // A crash only says something if it takes a particular input, such as an empty list.
+    // A crash or a missing result only says something if it takes a particular input, such as an empty list.
+    let is_crash = failure.is(FailureKind::Crash) || actual == "None";
     let depends_on_input = failure.context().is_some() && !verdict.passed.is_empty();
-    depends_on_input || !failure.says(&CRASH)
+    depends_on_input || !is_crash
 }
 
 #[cfg(test)]
 mod tests {
-    use backlings_judge::markers::PYTHON_TIME_LIMIT;
+    use backlings_judge::Facts;
 
     use super::*;
 
-    const WRONG_VALUE: &str = "f([1, 2])\nexpected: 3\nactual:   2";
-    const TOO_MUCH_WORK: &str = "f([1, 2])\nexpected: at most 4 reads\nactual:   9 reads";
-
-    fn failing(messages: &[&str]) -> Verdict {
-        let failures = messages.iter().enumerate().map(|(index, message)| Failure {
-            test: format!("test_{index}"),
-            message: message.to_string(),
+    fn failure(kind: Option<FailureKind>, actual: &str) -> Failure {
+        Failure {
+            message: format!("f([]) returned {actual}"),
+            facts: Box::new(Facts {
+                kinds: kind.into_iter().collect(),
+                input: Some("f([])".into()),
+                actual: Some(actual.into()),
+                ..Facts::default()
+            }),
             ..Failure::default()
+        }
+    }
+
+    fn failing(failures: &[&Failure]) -> Verdict {
+        let failures = failures.iter().enumerate().map(|(index, &it)| Failure {
+            test: format!("test_{index}"),
+            ..it.clone()
         });
         Verdict {
             kind: backlings_judge::VerdictKind::TestsFailed,
@@ -108,28 +115,29 @@ mod tests {
 
     #[test]
     fn only_a_wrong_value_identifies_a_mistake() {
-        for (messages, expected) in [
-            (&[WRONG_VALUE][..], Certainty::Likely),
-            (&[TOO_MUCH_WORK, WRONG_VALUE], Certainty::Likely),
-            (&[TOO_MUCH_WORK, PYTHON_TIME_LIMIT], Certainty::RuleOnly),
-            (&["ann: the read timed out after 5 s"], Certainty::Possible),
-            (
-                &["GET /: expected status 200, got 500"],
-                Certainty::Possible,
-            ),
-            (
-                &["f(1)\nexpected: True\nactual:   False"],
-                Certainty::Possible,
-            ),
+        let wrong_value = failure(None, "2");
+        let boolean = failure(None, "False");
+        let deadlock = failure(None, "deadlock detected");
+        let too_much_work = failure(Some(FailureKind::WorkLimit), "9 reads");
+        let too_slow = failure(Some(FailureKind::CpuLimit), "nothing");
+        let wrong_status = failure(Some(FailureKind::WrongStatus), "500");
+
+        for (failures, expected) in [
+            (&[&wrong_value][..], Certainty::Likely),
+            (&[&too_much_work, &wrong_value], Certainty::Likely),
+            (&[&too_much_work, &too_slow], Certainty::RuleOnly),
+            (&[&deadlock], Certainty::Possible),
+            (&[&wrong_status], Certainty::Possible),
+            (&[&boolean], Certainty::Possible),
             (&[], Certainty::Possible),
         ] {
-            assert_eq!(certainty(&failing(messages)), expected, "{messages:?}");
+            assert_eq!(certainty(&failing(failures)), expected, "{failures:?}");
         }
     }
 
     #[test]
     fn a_crash_identifies_a_mistake_only_if_other_inputs_work() {
-        let mut verdict = failing(&["f([])\nexpected: 0\nactual:   raised IndexError"]);
+        let mut verdict = failing(&[&failure(Some(FailureKind::Crash), "IndexError")]);
         assert_eq!(certainty(&verdict), Certainty::Possible);
 
         verdict.passed.push("other".into());
@@ -138,7 +146,7 @@ mod tests {
 
     #[test]
     fn failing_like_the_stub_identifies_nothing() {
-        let verdict = failing(&[WRONG_VALUE]);
+        let verdict = failing(&[&failure(None, "2")]);
         let summary = verdict.failure_summary();
         assert_eq!(of_match(&verdict, &summary, &summary), Certainty::Possible);
     }

@@ -32,14 +32,20 @@ pub(crate) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
     }
 
     let distinct = course.merge_shared_hints(exercise, &recorded);
-    let mut partial_match = recognize_in_part(&distinct, verdict);
+    let mut aligned = distinct.clone();
+    hashing::align(&mut aligned, verdict);
+
+    let mut partial_match = recognize_in_part(&aligned, verdict);
     if partial_match.is_none() && has_queries {
-        partial_match = recognize_first(&distinct, verdict);
+        partial_match = recognize_first(&aligned, verdict);
     }
     let name = if is_unfinished {
         partial_match?
     } else {
-        recognize_in_record(exercise, distinct, verdict).or(partial_match)?
+        // A message may begin with another one, so an exact match comes first.
+        recognize(&distinct, verdict)
+            .or_else(|| recognize_in_record(exercise, &aligned, verdict))
+            .or(partial_match)?
     };
     // A correct solution of the first parts is unfinished, not mistaken.
     if name.starts_with(PARTIAL_SOLUTION) {
@@ -48,7 +54,7 @@ pub(crate) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Opt
 
     let mut answer = course.wrong_answer(exercise, &name).ok()?.ok()?;
 
-    let mut certainty = certainty::of_match(verdict, recorded.wrong.get(&name)?, &recorded.stub);
+    let mut certainty = certainty::of_match(verdict, recorded.wrong.get(&name)?, &aligned.stub);
     // A service is tested from outside, where many mistakes produce the same status or reply.
     if exercise.edits_project() {
         certainty = Certainty::Possible;
@@ -122,18 +128,15 @@ fn recognize_first(signatures: &ExpectedFailures, verdict: &Verdict) -> Option<S
 
 fn recognize_in_record(
     exercise: &Exercise,
-    mut signatures: ExpectedFailures,
+    signatures: &ExpectedFailures,
     verdict: &Verdict,
 ) -> Option<String> {
-    let name = recognize(&signatures, verdict).or_else(|| {
-        hashing::align(&mut signatures, &verdict.failures);
-        recognize(&signatures, verdict)
-    });
+    let name = recognize(signatures, verdict);
     if name.is_some() || !exercise.varies {
         return name;
     }
 
-    recognize_similar(&signatures, verdict).map(str::to_string)
+    recognize_similar(signatures, verdict).map(str::to_string)
 }
 
 /// Returns the wrong answer that fails mostly like `verdict`. Its hint appears above the first failure,

@@ -5,7 +5,6 @@ use std::time::Duration;
 use backlings_base::supervise::{ExitKind, LimitExceeded, Outcome, Termination};
 use backlings_course::{Exercise, ExerciseLimits};
 
-use crate::verdict::markers;
 use crate::{EnvironmentError, Failure, Location, TimeLimit, VerdictKind};
 
 /// The start of the line that Rust prints after the first panic message.
@@ -210,6 +209,7 @@ pub struct Panic {
 /// counts. If several threads panic, the first is the cause, and the others are usually
 /// consequences.
 pub fn panic(text: &str) -> Option<Panic> {
+    let text = &without_backtrace_note(text);
     let all_panics = panics(text);
     let index = first_uncaught(&all_panics)?;
     let fatal = &all_panics[index];
@@ -230,6 +230,13 @@ pub fn panic(text: &str) -> Option<Panic> {
         location: origin.location.replace('\\', "/").into(),
         rest: format!("{before}{after}").trim().to_string(),
     })
+}
+
+/// Removes the [`BACKTRACE_NOTE`]. It only follows the first panic in a process, so ending a message
+/// there would make a failure depend on the order of the tests.
+fn without_backtrace_note(text: &str) -> String {
+    let lines = text.split_inclusive('\n');
+    lines.filter(|it| !it.starts_with(BACKTRACE_NOTE)).collect()
 }
 
 /// Returns the index of the first panic whose thread doesn't panic again.
@@ -257,14 +264,15 @@ struct PrintedPanic<'a> {
 }
 
 impl PrintedPanic<'_> {
-    /// Returns whether this panic passes on `caught`. `counted::expect!` does that to add the test's
-    /// input, and so does code that unwraps the result of a Tokio task.
+    /// Returns whether this panic passes on `caught`. An assertion may quote it after a colon, to add
+    /// the test's input, and so does code that unwraps the result of a Tokio task.
     fn repeats(&self, caught: &Self) -> bool {
         let first_line = caught.message.lines().next().unwrap_or_default();
-        let quotation = format!("{}{first_line}", markers::CAUGHT_PANIC);
+        let quotation = format!(": {first_line}");
+        let is_quoted = self.message.lines().any(|it| it.ends_with(&quotation));
         let is_from_task = self.message.contains("JoinError::Panic(");
 
-        self.message.contains(&quotation) || is_from_task
+        is_quoted || is_from_task
     }
 }
 
@@ -293,27 +301,20 @@ fn panics(text: &str) -> Vec<PrintedPanic<'_>> {
             location,
             message: text[line_end..message_end].trim_end(),
             start: line_start + thread_start,
-            end: message_end + backtrace_note_length(&text[message_end..]),
+            end: message_end,
         });
     }
     panics
 }
 
-/// Returns the length of the panic message that `text` starts with.
+/// Returns the length of the panic message that `text` starts with. Nothing marks the end of a message,
+/// so it includes what the test printed while it unwound.
 fn message_length(text: &str) -> usize {
-    ["\nthread '", BACKTRACE_NOTE, "\nstack backtrace:"]
+    ["\nthread '", "\nstack backtrace:"]
         .into_iter()
         .filter_map(|terminator| text.find(terminator))
         .min()
         .unwrap_or(text.len())
-}
-
-/// Returns the length of the first line of `text` if that is the [`BACKTRACE_NOTE`], and 0 otherwise.
-fn backtrace_note_length(text: &str) -> usize {
-    if !text.starts_with(BACKTRACE_NOTE) {
-        return 0;
-    }
-    text.find('\n').map_or(text.len(), |newline| newline + 1)
 }
 
 #[cfg(test)]
@@ -356,9 +357,25 @@ mod tests {
         assert_eq!(panic.location, "exercises/x/tests.rs:12:5".into());
         assert_eq!(
             panic.message,
-            "assertion `left == right` failed: sum\n  left: 1\n right: 2"
+            "assertion `left == right` failed: sum\n  left: 1\n right: 2\nafter"
         );
-        assert_eq!(panic.rest, "printed\n\nafter");
+        assert_eq!(panic.rest, "printed");
+    }
+
+    #[test]
+    fn the_first_panic_of_a_run_is_parsed_like_the_others() {
+        let parse = |note: &str| {
+            let start = "printed\n\nthread 'a' panicked at a.rs:1:1:\noverflow\n";
+            panic(&format!("{start}{note}while testing: f(0)\n")).unwrap()
+        };
+        assert_eq!(parse(&format!("{BACKTRACE_NOTE} to see\n")), parse(""));
+    }
+
+    #[test]
+    fn a_quoted_panic_is_located_where_it_began() {
+        let text = "thread 'a' panicked at a.rs:4:1:\noverflow\n\n\
+            thread 'a' panicked at tests.rs:2:2:\nf(0)\nactual:   panicked: overflow\n";
+        assert_eq!(panic(text).unwrap().location, "a.rs:4:1".into());
     }
 
     #[test]

@@ -258,12 +258,11 @@ impl Verdict {
             .with_messages(text.collect())
     }
 
-    /// Returns the hashes by which a record may know each failing test's message. There can be two,
-    /// because a message's form depends on which test failed first.
+    /// Returns the hashes by which a record may know each failing test's message.
     pub fn message_hashes(&self) -> BTreeMap<String, BTreeSet<String>> {
         self.failures
             .iter()
-            .map(|failure| (failure.test.clone(), hashing::hashes(failure)))
+            .map(|failure| (failure.test.clone(), hashing::hashes(failure, self.runner)))
             .collect()
     }
 
@@ -368,6 +367,13 @@ impl Failure {
         self.facts.kinds.contains(&kind)
     }
 
+    /// Returns whether the code needed too much time, memory or work.
+    pub fn is_over_limit(&self) -> bool {
+        self.is(FailureKind::CpuLimit)
+            || self.is(FailureKind::OperationLimit)
+            || self.is(FailureKind::WorkLimit)
+    }
+
     /// Returns whether the message contains one of the `phrases`.
     pub fn says(&self, phrases: &[&str]) -> bool {
         phrases.iter().any(|phrase| self.message.contains(phrase))
@@ -375,18 +381,7 @@ impl Failure {
 
     /// Returns the input that the test was checking, such as `max_area([])`, if it reported one.
     pub fn context(&self) -> Option<&str> {
-        let context = if let Some((_, input)) = self.message.split_once(markers::TIMEOUT_CONTEXT) {
-            input
-        } else if let Some((input, results)) = self.message.split_once(markers::EXPECTED)
-            && results.contains(markers::ACTUAL)
-        {
-            input
-        } else {
-            let mut lines = self.output.lines();
-            lines.find_map(|line| line.strip_prefix(markers::CONTEXT_LINE))?
-        };
-
-        (!context.is_empty()).then_some(context)
+        self.facts.input.as_deref().filter(|it| !it.is_empty())
     }
 }
 

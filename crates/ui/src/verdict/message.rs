@@ -11,22 +11,16 @@ use super::rows::{Link, Row, Tier, bind, join, ranked};
 use super::table;
 use super::wrapping::Format;
 
+/// The usual labels of a comparison, whether it comes from an assertion macro, the kit or a test's own text.
 const EXPECTED: [&str; 6] = [
-    markers::EXPECTED_LABEL,
-    markers::EXPECTED.trim_ascii(),
-    markers::INLINE_EXPECTED.trim_ascii(),
+    "Expected:",
+    "expected:",
+    "expected",
     "want:",
     "want",
     "right:",
 ];
-const ACTUAL: [&str; 6] = [
-    markers::ACTUAL_LABEL,
-    markers::RECEIVED_LABEL,
-    markers::ACTUAL.trim_ascii(),
-    markers::GOT_LABEL,
-    markers::INLINE_ACTUAL.trim_ascii(),
-    "left:",
-];
+const ACTUAL: [&str; 6] = ["Actual:", "Received:", "actual:", "got:", "got", "left:"];
 
 /// How many rows of a message may come before the learner's line and the remedy.
 const CAUSE_ROWS: usize = 4;

@@ -1,7 +1,6 @@
 //! Renders what a test printed. Of long output, the first and the last lines are kept longest.
 
 use backlings_base::text::{self, shell};
-use backlings_judge::markers::CONTEXT_LINE;
 
 use super::message::is_pointer;
 use super::rows::{Rank, Row, Tier, demote_after, join, ranked};
@@ -33,7 +32,6 @@ pub(super) fn rows(output: &str, indent: &str, format: Format<'_>) -> Vec<Row> {
     for (index, line) in lines.iter().enumerate() {
         let distance = index.min(lines.len() - 1 - index);
         let tier = match distance {
-            ..3 if line.starts_with(CONTEXT_LINE) => Tier::Input,
             _ if is_pointer(line) => Tier::Pointer,
             0 | 1 => Tier::Lead,
             2 => Tier::Detail,

@@ -5,8 +5,8 @@
 
 use std::borrow::Cow;
 
-use backlings_judge::markers::{INFINITE_LOOP, OPERATION_LIMIT, TIMED_OUT};
-use backlings_judge::{Failure, Verdict};
+use backlings_judge::markers::INFINITE_LOOP;
+use backlings_judge::{Failure, FailureKind, Verdict};
 
 const TOO_SLOW: &str = "The input is large and smaller ones pass, so your code is probably too \
     slow. Check its time complexity.";
@@ -38,9 +38,9 @@ pub(super) fn message(failure: &Failure, small_inputs_pass: bool) -> Cow<'_, str
         return Cow::Borrowed(&failure.message);
     }
     let cause = match input_size(failure) {
+        InputSize::Small if failure.is(FailureKind::OperationLimit) => INFINITE_LOOP,
         // A short input can still take long, as in `sqrt(4294967295)` or `fibonacci(90)`.
-        InputSize::Small if failure.message.starts_with(TIMED_OUT) => LOOP_OR_SLOW,
-        InputSize::Small => INFINITE_LOOP,
+        InputSize::Small => LOOP_OR_SLOW,
         InputSize::Large if small_inputs_pass => TOO_SLOW,
         InputSize::Large | InputSize::Unknown => EITHER,
     };
@@ -49,9 +49,8 @@ pub(super) fn message(failure: &Failure, small_inputs_pass: bool) -> Cow<'_, str
 
 /// Returns whether the test exceeded the kit's limit on time or on counted operations.
 fn hit_a_limit(failure: &Failure) -> bool {
-    let message = &failure.message;
-    message.contains(INFINITE_LOOP)
-        && (message.starts_with(TIMED_OUT) || message.contains(OPERATION_LIMIT))
+    let was_stopped = failure.is_over_limit() || failure.is(FailureKind::Timeout);
+    was_stopped && failure.message.contains(INFINITE_LOOP)
 }
 
 fn input_size(failure: &Failure) -> InputSize {
@@ -89,6 +88,8 @@ fn outside_brackets(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use backlings_judge::Facts;
+
     use super::*;
 
     #[test]
@@ -105,6 +106,11 @@ mod tests {
         ] {
             let failure = Failure {
                 message: format!("timed out after 2.0 s. {INFINITE_LOOP} While testing: {input}"),
+                facts: Box::new(Facts {
+                    kinds: [FailureKind::CpuLimit].into(),
+                    input: Some(input.into()),
+                    ..Facts::default()
+                }),
                 ..Failure::default()
             };
             assert_eq!(

@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::panic::{self, AssertUnwindSafe};
 use std::sync::{Arc, Mutex, Once};
+use test_events::Kind;
 
 // Shuttle runs all of its threads on the test's single OS thread, so they share these
 // thread-locals.
@@ -144,10 +145,13 @@ fn run(runs: u64, story: &str, scenario: Box<dyn Fn() + Send + Sync>) {
     let fault = payload
         .downcast_ref::<String>()
         .and_then(|text| plain(text));
-    let fault = fault
-        .unwrap_or("expected the test's deliberate panic to be caught, but it killed a thread");
     println!("seed {}", seed());
-    panic!("{story}: {fault}");
+    match fault {
+        Some(fault) => panic!("{}", Kind::Blocked.of(format!("{story}: {fault}"))),
+        None => panic!(
+            "{story}: expected the test's deliberate panic to be caught, but it killed a thread"
+        ),
+    }
 }
 
 /// Returns the seed of the current run.

@@ -3,6 +3,8 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use test_events::Kind;
+
 /// A step limit, shared between clones.
 ///
 /// Use it in closures, hashers and readers that a test passes to the code under test, so that
@@ -33,10 +35,11 @@ impl Budget {
         let used = self.used.fetch_add(1, Ordering::Relaxed);
         if used >= self.steps && !std::thread::panicking() {
             let Budget { of, steps, .. } = self;
-            panic!(
+            let message = format!(
                 "exceeded the limit of {steps} {of}: the code does too much work or is in an \
                  infinite loop"
             );
+            panic!("{}", Kind::WorkLimit.of(message));
         }
     }
 

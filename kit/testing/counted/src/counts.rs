@@ -2,6 +2,8 @@
 
 use std::cell::Cell;
 
+use test_events::Kind;
+
 /// The operations performed on counted elements and containers, as returned by [`counts`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
@@ -102,10 +104,11 @@ pub(crate) fn spend(event: fn(&mut Counts)) {
     let Some(mut fuse) = FUSE.get() else { return };
     if fuse.left == 0 && !std::thread::panicking() {
         let allowed = fuse.allowed;
-        panic!(
+        let message = format!(
             "stopped after {allowed} operations on elements (comparisons, hashes, reads, clones \
              and moves), which is far too many. Is there an infinite loop?"
         );
+        panic!("{}", Kind::OperationLimit.of(message));
     }
     fuse.left = fuse.left.saturating_sub(1);
     FUSE.set(Some(fuse));

@@ -8,6 +8,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use test_events::{Facts, Kind};
+
 use crate::expect::is_case;
 use crate::thread_clock::ThreadClock;
 
@@ -106,20 +108,13 @@ pub(crate) fn supervise(
 
     match wait(&finished, &work, is_over, still) {
         Ending::Returned => Ok(()),
-        Ending::TimedOut(timeout) => {
-            let doing = doing.text();
-            let Timeout { time, what, why } = timeout;
-            let seconds = time.as_secs_f32();
-            Err(format!(
-                "timed out after {seconds:.1} s{what}. {why}? While testing: {doing}"
-            ))
-        }
+        Ending::TimedOut(timeout, time) => Err(timeout.describe(time, &doing.text())),
         Ending::Panicked => match worker.join() {
             Err(panic) if !panic.is::<Abandoned>() => {
                 let doing = doing.text();
                 let message = panic.downcast_ref::<String>().map_or("", String::as_str);
                 if !is_case(message) && !message.contains(doing.as_str()) {
-                    eprintln!("while testing: {doing}");
+                    report_input(&doing);
                 }
                 resume_unwind(panic)
             }
@@ -128,20 +123,47 @@ pub(crate) fn supervise(
     }
 }
 
+/// Names the input of a test that is panicking, below the panic's message.
+pub(crate) fn report_input(input: &str) {
+    Facts::about_this_test().input(input).report();
+    eprintln!("while testing: {input}");
+}
+
 /// How waiting for a test ended.
 enum Ending {
     Returned,
     Panicked,
-    TimedOut(Timeout),
+    TimedOut(Timeout, Duration),
 }
 
-/// The parts of a timeout's message.
-struct Timeout {
-    time: Duration,
-    /// The words that say what `time` measures.
-    what: &'static str,
-    /// The likely cause, as a question.
-    why: &'static str,
+#[derive(Clone, Copy)]
+enum Timeout {
+    Cpu,
+    Blocked,
+    /// Without CPU times, a busy test looks the same as a blocked one.
+    BusyOrBlocked,
+}
+
+impl Timeout {
+    /// Reports the timeout, and returns its message.
+    fn describe(self, time: Duration, input: &str) -> String {
+        let (kind, measure, cause) = match self {
+            Self::Cpu => (Kind::CpuLimit, " of CPU time", "Is there an infinite loop"),
+            Self::Blocked => (
+                Kind::Blocked,
+                " without progress",
+                "Is the code blocked or deadlocked",
+            ),
+            Self::BusyOrBlocked => (Kind::Timeout, "", "Is there an infinite loop"),
+        };
+        let seconds = time.as_secs_f32();
+        let message =
+            format!("timed out after {seconds:.1} s{measure}. {cause}? While testing: {input}");
+
+        let facts = Facts::about(&message).kind(kind).input(input);
+        facts.ends_run().report();
+        message
+    }
 }
 
 /// Waits until the test ends, `is_over` its CPU time limit, or has made no progress for `still`.
@@ -167,20 +189,15 @@ fn wait(
         }
 
         if is_over(cpu_time) {
-            return Ending::TimedOut(Timeout {
-                time: cpu_time,
-                what: " of CPU time",
-                why: "Is there an infinite loop",
-            });
+            return Ending::TimedOut(Timeout::Cpu, cpu_time);
         }
         let time = last_progress.elapsed();
         if time >= still {
-            // Without CPU times, a busy test looks the same as a blocked one.
-            let (what, why) = match work.time() {
-                Some(_) => (" without progress", "Is the code blocked or deadlocked"),
-                None => ("", "Is there an infinite loop"),
+            let timeout = match work.time() {
+                Some(_) => Timeout::Blocked,
+                None => Timeout::BusyOrBlocked,
             };
-            return Ending::TimedOut(Timeout { time, what, why });
+            return Ending::TimedOut(timeout, time);
         }
     }
 }

@@ -12,13 +12,15 @@
 use std::fmt::{Arguments, Display};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
+use test_events::{Facts, Kind};
+
 const ACTUAL: &str = "\nactual:   ";
 
 /// One input to the learner's code. The macros cover the usual comparisons.
 pub struct Case<'a> {
     /// The call, or a description of its input.
     pub input: Arguments<'a>,
-    /// The expected result.
+    /// The expected result. One that starts with "at most" is a limit on the code's work.
     pub expected: Arguments<'a>,
 }
 
@@ -36,7 +38,7 @@ impl Case<'_> {
         let formatted = panic.downcast_ref::<String>().map(String::as_str);
         match formatted.or(panic.downcast_ref::<&str>().copied()) {
             Some(message) if !is_case(message) && !message.starts_with("not yet implemented") => {
-                self.fail(format_args!("panicked: {message}"))
+                self.fail(Kind::Crash.of(format!("panicked: {message}")))
             }
             _ => resume_unwind(panic),
         }
@@ -48,8 +50,17 @@ impl Case<'_> {
     /// Always panics.
     #[track_caller]
     pub fn fail(&self, actual: impl Display) -> ! {
-        let Self { input, expected } = self;
-        panic!("{input}\nexpected: {expected}{ACTUAL}{actual}")
+        let input = self.input.to_string();
+        let expected = self.expected.to_string();
+        let actual = actual.to_string();
+        let message = format!("{input}\nexpected: {expected}{ACTUAL}{actual}");
+
+        let mut facts = Facts::about(&message);
+        if expected.starts_with("at most ") {
+            facts = facts.kind(Kind::WorkLimit);
+        }
+        facts.input(&input).comparison(&expected, &actual).report();
+        panic!("{message}")
     }
 }
 

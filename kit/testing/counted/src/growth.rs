@@ -18,6 +18,8 @@ use std::panic::resume_unwind;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use test_events::Kind;
+
 use crate::big_stack;
 use crate::deadline::{self, Doing, Work};
 
@@ -125,7 +127,10 @@ impl<R: FnMut(usize, &[Duration]) -> Result<Vec<Duration>, Stop>> Growth<R> {
         if self.attempt(small, large)?.is_none() {
             return Ok(());
         }
-        self.attempt(small, large)?.map_or(Ok(()), Err)
+        match self.attempt(small, large)? {
+            Some(failure) => Err(Kind::WorkLimit.of(failure)),
+            None => Ok(()),
+        }
     }
 
     /// Returns the failure if the time grew too fast, and an error after a timeout.

@@ -10,6 +10,7 @@
 
 use std::fmt::{Arguments, Debug};
 
+use crate::deadline::report_input;
 use crate::ends;
 
 /// Checks a call on a small input, and reports the input even if the call panics.
@@ -72,7 +73,7 @@ struct ReportOnPanic<'a>(Arguments<'a>);
 impl Drop for ReportOnPanic<'_> {
     fn drop(&mut self) {
         if std::thread::panicking() {
-            eprintln!("while testing: {}", self.0);
+            report_input(&self.0.to_string());
         }
     }
 }

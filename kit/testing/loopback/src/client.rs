@@ -5,6 +5,8 @@ use std::io::{self, ErrorKind, Read, Write};
 use std::net::{Shutdown, SocketAddr, TcpStream};
 use std::time::{Duration, Instant};
 
+use test_events::Kind;
+
 use crate::bytes::{difference, find};
 use crate::gate::left;
 use crate::{DEADLINE, give_up, patience, show};
@@ -94,18 +96,16 @@ impl Client {
     pub fn send(&mut self, bytes: impl AsRef<[u8]>) {
         let bytes = bytes.as_ref();
         if let Err(error) = self.try_send(bytes) {
-            if error.kind() == ErrorKind::TimedOut {
+            let (kind, hint) = if error.kind() == ErrorKind::TimedOut {
                 give_up();
-            }
-            self.fail(&format!(
-                "could not send {}: {error}\n  hint: {}",
-                show(bytes),
-                match error.kind() {
-                    ErrorKind::TimedOut =>
-                        "the server is not reading. Is it blocked on something else?",
-                    _ => "the server has already closed the connection",
-                }
-            ));
+                let hint = "the server is not reading. Is it blocked on something else?";
+                (Kind::Timeout, hint)
+            } else {
+                let hint = "the server has already closed the connection";
+                (Kind::ClosedConnection, hint)
+            };
+            let message = format!("could not send {}: {error}\n  hint: {hint}", show(bytes));
+            self.fail(&kind.of(message));
         }
     }
 
@@ -282,25 +282,27 @@ impl Client {
         if matches!(end, End::Late) {
             give_up();
         }
-        let (how, hint) = match end {
+        let (kind, how, hint) = match end {
             End::Closed => (
+                Kind::ClosedConnection,
                 "the server closed the connection".to_string(),
                 "did the server's thread exit early, return an error or panic?",
             ),
             End::Reset => (
+                Kind::ClosedConnection,
                 "the connection was reset".to_string(),
                 "closing a socket that still has unread data resets the connection, which can \
                  discard the last bytes sent",
             ),
             End::Late => (
+                Kind::Timeout,
                 format!("the read timed out after {} s", late.as_secs_f32()),
                 "is the server waiting for more input, blocked on a lock, or holding the \
                  response in an unflushed buffer?",
             ),
         };
-        self.fail(&format!(
-            "expected {what}, but {how}\n  received so far: {had}\n  hint: {hint}"
-        ))
+        let message = format!("expected {what}, but {how}\n  received so far: {had}\n  hint: {hint}");
+        self.fail(&kind.of(message))
     }
 
     /// Reads until the buffer contains `mark`, and returns the offset just past it.

@@ -5,6 +5,7 @@ use std::sync::{Once, OnceLock};
 use learner_files::{Queries, SCRATCH, Sql};
 use rusqlite::Connection;
 use seeded::Rng;
+use test_events::Kind;
 
 use crate::comparison::Comparison;
 use crate::connection::MAX_STEPS;
@@ -106,10 +107,11 @@ impl Questions {
         };
         let Some(actual) = actual.ok().filter(|it| it.steps <= max_steps) else {
             let plan = fetch(&format!("EXPLAIN QUERY PLAN {}", answer.text)).unwrap_or_default();
-            panic!(
+            let message = format!(
                 "{name} returns the right rows, but takes {steps} steps on the large database. The limit is {max_steps}.\n{}",
                 plan.project(|it| it == "detail").labeled("query plan:")
             );
+            panic!("{}", Kind::WorkLimit.of(message));
         };
         let reference = self.reference(name);
         let expected = fetch(reference.text).expect("the reference should be valid");

@@ -4,6 +4,7 @@ use std::fmt;
 
 use axum::http::HeaderMap;
 use serde_json::Value;
+use test_events::Kind;
 
 /// A complete response. Its `Display` output includes the request: `GET /a returned 200 text`.
 #[derive(Clone, Debug)]
@@ -25,7 +26,8 @@ impl Answer {
     pub fn expect_status(self, status: u16) -> Self {
         assert!(
             self.status == status,
-            "expected status {status}, but {self}"
+            "{}",
+            Kind::WrongStatus.of(format!("expected status {status}, but {self}"))
         );
         self
     }

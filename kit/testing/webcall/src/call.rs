@@ -8,6 +8,7 @@ use axum::body::Body;
 use axum::extract::ConnectInfo;
 use axum::http::request::Builder;
 use serde_json::Value;
+use test_events::Kind;
 use tokio::runtime::Runtime;
 use tokio::task::JoinHandle;
 use tower::ServiceExt;
@@ -169,10 +170,11 @@ impl Pending<'_> {
             Ok(Ok(answer)) => answer,
             Ok(Err(error)) => std::panic::resume_unwind(error.into_panic()),
             Err(_) => {
-                panic!(
+                let message = format!(
                     "{asked}: no response. The handler is waiting for something that will never \
                      happen"
-                )
+                );
+                panic!("{}", Kind::Timeout.of(message))
             }
         }
     }

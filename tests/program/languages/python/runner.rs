@@ -251,6 +251,33 @@ class Tests(TestCase):
 
 #[test]
 #[ignore = "deep tier"]
+fn deep_python_writes_the_shared_examples_of_events() {
+    const SCRIPT: &str = r#"from practice_events import begin_test, report
+begin_test("tests::sums")
+report("sum([1, 2])\nexpected: 3\nactual:   2\n", input="sum([1, 2])", expected="3", actual="2")
+report("timed out after 2.0 s of CPU time", kind="cpu_limit", ends_run=True)
+report("duplicate key `image`", place="compose.yaml:12")
+report(input="a list of 3 numbers")
+"#;
+    let kit = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("kit");
+    let events = tempfile::NamedTempFile::new().unwrap();
+
+    let output = Command::new("python3")
+        .args(["-B", "-c", SCRIPT])
+        .env("PYTHONPATH", kit.join("python"))
+        .env("BACKLINGS_EVENTS", events.path())
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{}", stderr(&output));
+
+    let examples = fs::read_to_string(kit.join("testing/test-events/examples.jsonl")).unwrap();
+    let is_failure = |line: &&str| line.starts_with(r#"{"event":"failure""#);
+    let expected: String = examples.split_inclusive('\n').filter(is_failure).collect();
+    assert_eq!(fs::read_to_string(&events).unwrap(), expected);
+}
+
+#[test]
+#[ignore = "deep tier"]
 fn deep_python_notes_only_accidental_redefinitions() {
     const CODE: &str = "class Solution: pass
 class Solution:

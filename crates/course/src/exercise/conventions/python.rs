@@ -11,8 +11,9 @@ pub const PRELUDE: &str = "prelude.py";
 /// import it.
 const SCHEDULER: &str = "thread_scheduler.py";
 /// The modules that the helper imports, and that an exercise gets along with it.
-pub const HELPER_PARTS: [&str; 5] = [
+pub const HELPER_PARTS: [&str; 6] = [
     "practice_budgets.py",
+    "practice_events.py",
     "practice_growth.py",
     "practice_inputs.py",
     "practice_interpreter.py",

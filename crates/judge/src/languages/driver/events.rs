@@ -8,7 +8,7 @@ use serde::Deserialize;
 use crate::runner::kit_events::{KitEvents, KitReport};
 use crate::toolchains::rust::libtest::report::TestResult;
 use crate::verdict::markers::TODO_PREFIX;
-use crate::{Diagnostic, Failure, JudgeStep, Level, Location, Request, Stack};
+use crate::{Diagnostic, Failure, FailureKind, JudgeStep, Level, Location, Request, Stack};
 
 /// How many bytes from each end of a test's output to retain.
 const KEEP_OUTPUT: usize = 16 << 10;
@@ -147,7 +147,7 @@ impl Report {
                 trace,
             } => {
                 let test = name.strip_prefix(exercise.test_prefix()).unwrap_or(&name);
-                let failure = Failure {
+                let mut failure = Failure {
                     test: test.into(),
                     message: if is_todo {
                         format!("{TODO_PREFIX}: {message}")
@@ -160,6 +160,9 @@ impl Report {
                     stack: trace,
                     ..Failure::default()
                 };
+                if let Some(Stack::Error { .. }) = failure.stack.as_deref() {
+                    failure.facts.kinds.insert(FailureKind::Crash);
+                }
 
                 kit_events.update();
                 let reported = &kit_events.report.failures;

@@ -16,7 +16,6 @@ use crate::runner::kit_events::KitEvents;
 use crate::runner::part_order::test_in_order;
 use crate::runner::{self, Results, failure};
 use crate::verdict::environment_error::remedy;
-use crate::verdict::markers::PYTHON_TIME_LIMIT;
 use crate::{EnvironmentError, JudgeError, JudgeStep, Overrides, Request, Verdict};
 
 /// The events of one run of a driver, and how its process ended.
@@ -53,10 +52,7 @@ pub(crate) fn listen(request: &Request<'_>, supervisor: &Supervisor, job: &Job) 
     let outcome = request.cancel.with_child(|stop| {
         let mut on_step = |step: JudgeStep| match &step {
             JudgeStep::Failed(_) if !request.judge.plan.interactive => {}
-            // After an infinite loop, each of the remaining tests would use up its time too.
-            JudgeStep::Failed(failure) if failure.message.ends_with(PYTHON_TIME_LIMIT) => {
-                stop.cancel()
-            }
+            JudgeStep::Failed(failure) if failure.facts.ends_run => stop.cancel(),
             _ => request.report(step),
         };
         supervisor.run(&job, stop, &mut |stream, bytes| {

@@ -11,9 +11,9 @@ use backlings_course::Runner;
 
 use super::prints;
 use crate::sources::source_lines;
-use crate::verdict::markers::{BLOCKED, CONTEXT_LINE};
 use crate::{
-    Failure, Hang, HangState, Location, Request, Sources, Stack, TimeLimit, Verdict, VerdictKind,
+    Failure, FailureKind, Hang, HangState, Location, Request, Sources, Stack, TimeLimit, Verdict,
+    VerdictKind,
 };
 
 /// How long a Python or Go test gets to reach the place where it hangs.
@@ -75,7 +75,7 @@ fn locate_deadline(
         return Ok(None);
     };
 
-    let state = if first.message.contains(BLOCKED) {
+    let state = if first.is(FailureKind::Blocked) {
         HangState::Blocked
     } else {
         let stopped = stop(request, request.sources, &first.test, STOP_SOON)?;
@@ -133,10 +133,9 @@ fn stopped_loop(request: &Request<'_>, failure: &Failure) -> Option<Hang> {
     let location = failure.location.as_ref()?;
     let start = Location::new(location.path_from(&request.exercise.dir())?, location.line?);
 
-    let printed = failure.output.split(CONTEXT_LINE).next()?;
     Some(Hang {
         input: failure.context().unwrap_or_default().into(),
-        output: printed.trim_end().into(),
+        output: failure.output.clone(),
         ..Hang::new(&failure.test, HangState::InLoop(start))
     })
 }

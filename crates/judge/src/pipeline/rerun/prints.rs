@@ -3,7 +3,6 @@
 use backlings_base::supervise::Cancelled;
 use backlings_course::Runner;
 
-use crate::markers::OVER_LIMIT;
 use crate::sources::source_lines;
 use crate::{Failure, Location, Prints, Request, Sources, TimeLimit, Verdict, VerdictKind};
 
@@ -55,7 +54,7 @@ fn confirm(request: &Request<'_>, verdict: &Verdict) -> Result<Option<Prints>, C
 }
 
 fn may_be_over_limit(failure: &Failure) -> bool {
-    !failure.is_todo() && (failure.says(&LIMIT_WORDS) || failure.says(&OVER_LIMIT))
+    !failure.is_todo() && (failure.is_over_limit() || failure.says(&LIMIT_WORDS))
 }
 
 fn find_prints(request: &Request<'_>) -> Option<Prints> {

@@ -1,10 +1,10 @@
 //! Hashes a failure message without the parts that vary between runs. The hash distinguishes known
 //! mistakes that fail the same tests.
 
-mod context;
+mod older_records;
 
-pub use context::align;
-pub(super) use context::hashes;
+pub use older_records::align;
+pub(super) use older_records::hashes;
 
 use backlings_course::ContentHash;
 
@@ -18,7 +18,7 @@ pub fn hash(message: &str) -> String {
 }
 
 /// Returns the hash that releases up to 0.10 recorded.
-pub(crate) fn hash_with_transcript(message: &str) -> String {
+fn hash_with_transcript(message: &str) -> String {
     // Use the hash's trailing digits, because the end of the message barely affects the leading
     // ones.
     const KEPT: usize = 12;
