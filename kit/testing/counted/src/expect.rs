@@ -20,7 +20,7 @@ const ACTUAL: &str = "\nactual:   ";
 pub struct Case<'a> {
     /// The call, or a description of its input.
     pub input: Arguments<'a>,
-    /// The expected result. One that starts with "at most" is a limit on the code's work.
+    /// The expected result.
     pub expected: Arguments<'a>,
 }
 
@@ -50,21 +50,31 @@ impl Case<'_> {
     /// Always panics.
     #[track_caller]
     pub fn fail(&self, actual: impl Display) -> ! {
-        let input = self.input.to_string();
-        let expected = self.expected.to_string();
-        let actual = actual.to_string();
-        let message = format!("{input}\nexpected: {expected}{ACTUAL}{actual}");
-
-        let mut facts = Facts::about(&message);
-        if expected.starts_with("at most ") {
-            facts = facts.kind(Kind::WorkLimit);
-        }
-        facts.input(&input).comparison(&expected, &actual).report();
-        panic!("{message}")
+        fail(self.input, self.expected, actual)
     }
 }
 
-/// Returns whether a panic message comes from [`Case::fail`].
+/// Fails the test after a check that the macros don't cover. An expected result that starts with "at most"
+/// is a limit on the code's work.
+///
+/// # Panics
+/// Always panics.
+#[track_caller]
+pub fn fail(input: impl Display, expected: impl Display, actual: impl Display) -> ! {
+    let input = input.to_string();
+    let expected = expected.to_string();
+    let actual = actual.to_string();
+    let message = format!("{input}\nexpected: {expected}{ACTUAL}{actual}");
+
+    let mut facts = Facts::about(&message);
+    if expected.starts_with("at most ") {
+        facts = facts.kind(Kind::WorkLimit);
+    }
+    facts.input(&input).comparison(&expected, &actual).report();
+    panic!("{message}")
+}
+
+/// Returns whether a panic message comes from [`fail`].
 pub(crate) fn is_case(message: &str) -> bool {
     message.contains(ACTUAL)
 }

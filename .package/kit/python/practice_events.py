@@ -1,0 +1,1 @@
+../../../kit/python/practice_events.py
