@@ -2,7 +2,7 @@
 
 use std::mem::take;
 
-use backlings_course::Exercise;
+use backlings_course::{Exercise, ExerciseKind, Runner};
 
 use super::results::{MAX_SIMULATOR_NOTES, Results};
 use super::{PRINTED_TOO_MUCH, failure};
@@ -120,10 +120,15 @@ impl Verdict {
                 None if culprit == Some(&name) => panic_before_exit(&test, &results.crash_output),
                 Some(TestResult::Ignored) | None => None,
             };
+            let Some(failure) = failure else {
+                continue;
+            };
 
-            let reported = &results.kit.failures;
-            self.failures
-                .extend(failure.map(|it| reported.describe(&name, it)));
+            let mut failure = results.kit.failures.describe(&name, failure);
+            if exercise.runner() == Runner::Rust && matches!(exercise.kind, ExerciseKind::Code(_)) {
+                failure::separate_late_output(&mut failure);
+            }
+            self.failures.push(failure);
         }
         missing
     }

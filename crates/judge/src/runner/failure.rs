@@ -5,7 +5,7 @@ use std::time::Duration;
 use backlings_base::supervise::{ExitKind, LimitExceeded, Outcome, Termination};
 use backlings_course::{Exercise, ExerciseLimits};
 
-use crate::{EnvironmentError, Failure, Location, TimeLimit, VerdictKind};
+use crate::{EnvironmentError, Failure, FailureKind, Location, TimeLimit, VerdictKind};
 
 /// The start of the line that Rust prints after the first panic message.
 pub const BACKTRACE_NOTE: &str = "note: run with `RUST_BACKTRACE=1`";
@@ -181,6 +181,22 @@ pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
             message: output,
             ..Failure::default()
         },
+    }
+}
+
+/// Moves what followed a Rust test's timeout from its message to its output. The code keeps running after
+/// its deadline, so it may print more, but the timeout's own text ends with the input.
+pub(super) fn separate_late_output(failure: &mut Failure) {
+    if !failure.is(FailureKind::CpuLimit) {
+        return;
+    }
+
+    let input = failure.context().unwrap_or_default();
+    let input_end = failure.message.find(input).unwrap_or_default() + input.len();
+    let rest = failure.message.get(input_end..).unwrap_or_default();
+    if let Some(line_end) = rest.find('\n') {
+        let late = failure.message.split_off(input_end + line_end);
+        failure.output.push_str(&late);
     }
 }
 
@@ -369,6 +385,19 @@ mod tests {
             panic(&format!("{start}{note}while testing: f(0)\n")).unwrap()
         };
         assert_eq!(parse(&format!("{BACKTRACE_NOTE} to see\n")), parse(""));
+    }
+
+    #[test]
+    fn what_code_prints_after_its_timeout_is_output() {
+        let text = "i = 1\n\nthread 'a' panicked at a.rs:1:1:\ntimed out on: new()\nf(0)\ni = 2\n";
+        let mut failure = failure("a".into(), text, None);
+        failure.facts.kinds.insert(FailureKind::CpuLimit);
+        failure.facts.input = Some("new()\nf(0)".into());
+
+        separate_late_output(&mut failure);
+
+        assert_eq!(failure.message, "timed out on: new()\nf(0)");
+        assert_eq!(failure.output, "i = 1\ni = 2");
     }
 
     #[test]
