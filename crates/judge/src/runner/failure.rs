@@ -5,8 +5,7 @@ use std::time::Duration;
 use backlings_base::supervise::{ExitKind, LimitExceeded, Outcome, Termination};
 use backlings_course::{Exercise, ExerciseLimits};
 
-use crate::verdict::markers;
-use crate::{EnvironmentError, Failure, Location, TimeLimit, VerdictKind};
+use crate::{EnvironmentError, Failure, FailureKind, Location, TimeLimit, VerdictKind};
 
 /// The start of the line that Rust prints after the first panic message.
 pub const BACKTRACE_NOTE: &str = "note: run with `RUST_BACKTRACE=1`";
@@ -185,6 +184,22 @@ pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
     }
 }
 
+/// Moves what followed a Rust test's timeout from its message to its output. The code keeps running after
+/// its deadline, so it may print more, but the timeout's own text ends with the input.
+pub(super) fn separate_late_output(failure: &mut Failure) {
+    if !failure.is(FailureKind::CpuLimit) {
+        return;
+    }
+
+    let input = failure.context().unwrap_or_default();
+    let input_end = failure.message.find(input).unwrap_or_default() + input.len();
+    let rest = failure.message.get(input_end..).unwrap_or_default();
+    if let Some(line_end) = rest.find('\n') {
+        let late = failure.message.split_off(input_end + line_end);
+        failure.output.push_str(&late);
+    }
+}
+
 /// Removes shuttle's notices, which only distract from the failure.
 fn without_library_notices(output: &str) -> String {
     const NOTICES: [&str; 2] = ["Test deadlocked, and SHUTTLE_", "test panicked in task '"];
@@ -210,6 +225,7 @@ pub struct Panic {
 /// counts. If several threads panic, the first is the cause, and the others are usually
 /// consequences.
 pub fn panic(text: &str) -> Option<Panic> {
+    let text = &without_backtrace_note(text);
     let all_panics = panics(text);
     let index = first_uncaught(&all_panics)?;
     let fatal = &all_panics[index];
@@ -230,6 +246,13 @@ pub fn panic(text: &str) -> Option<Panic> {
         location: origin.location.replace('\\', "/").into(),
         rest: format!("{before}{after}").trim().to_string(),
     })
+}
+
+/// Removes the [`BACKTRACE_NOTE`]. It only follows the first panic in a process, so ending a message
+/// there would make a failure depend on the order of the tests.
+fn without_backtrace_note(text: &str) -> String {
+    let lines = text.split_inclusive('\n');
+    lines.filter(|it| !it.starts_with(BACKTRACE_NOTE)).collect()
 }
 
 /// Returns the index of the first panic whose thread doesn't panic again.
@@ -257,14 +280,15 @@ struct PrintedPanic<'a> {
 }
 
 impl PrintedPanic<'_> {
-    /// Returns whether this panic passes on `caught`. `counted::expect!` does that to add the test's
-    /// input, and so does code that unwraps the result of a Tokio task.
+    /// Returns whether this panic passes on `caught`. An assertion may quote it after a colon, to add
+    /// the test's input, and so does code that unwraps the result of a Tokio task.
     fn repeats(&self, caught: &Self) -> bool {
         let first_line = caught.message.lines().next().unwrap_or_default();
-        let quotation = format!("{}{first_line}", markers::CAUGHT_PANIC);
+        let quotation = format!(": {first_line}");
+        let is_quoted = self.message.lines().any(|it| it.ends_with(&quotation));
         let is_from_task = self.message.contains("JoinError::Panic(");
 
-        self.message.contains(&quotation) || is_from_task
+        is_quoted || is_from_task
     }
 }
 
@@ -293,27 +317,20 @@ fn panics(text: &str) -> Vec<PrintedPanic<'_>> {
             location,
             message: text[line_end..message_end].trim_end(),
             start: line_start + thread_start,
-            end: message_end + backtrace_note_length(&text[message_end..]),
+            end: message_end,
         });
     }
     panics
 }
 
-/// Returns the length of the panic message that `text` starts with.
+/// Returns the length of the panic message that `text` starts with. Nothing marks the end of a message,
+/// so it includes what the test printed while it unwound.
 fn message_length(text: &str) -> usize {
-    ["\nthread '", BACKTRACE_NOTE, "\nstack backtrace:"]
+    ["\nthread '", "\nstack backtrace:"]
         .into_iter()
         .filter_map(|terminator| text.find(terminator))
         .min()
         .unwrap_or(text.len())
-}
-
-/// Returns the length of the first line of `text` if that is the [`BACKTRACE_NOTE`], and 0 otherwise.
-fn backtrace_note_length(text: &str) -> usize {
-    if !text.starts_with(BACKTRACE_NOTE) {
-        return 0;
-    }
-    text.find('\n').map_or(text.len(), |newline| newline + 1)
 }
 
 #[cfg(test)]
@@ -356,9 +373,38 @@ mod tests {
         assert_eq!(panic.location, "exercises/x/tests.rs:12:5".into());
         assert_eq!(
             panic.message,
-            "assertion `left == right` failed: sum\n  left: 1\n right: 2"
+            "assertion `left == right` failed: sum\n  left: 1\n right: 2\nafter"
         );
-        assert_eq!(panic.rest, "printed\n\nafter");
+        assert_eq!(panic.rest, "printed");
+    }
+
+    #[test]
+    fn the_first_panic_of_a_run_is_parsed_like_the_others() {
+        let parse = |note: &str| {
+            let start = "printed\n\nthread 'a' panicked at a.rs:1:1:\noverflow\n";
+            panic(&format!("{start}{note}while testing: f(0)\n")).unwrap()
+        };
+        assert_eq!(parse(&format!("{BACKTRACE_NOTE} to see\n")), parse(""));
+    }
+
+    #[test]
+    fn what_code_prints_after_its_timeout_is_output() {
+        let text = "i = 1\n\nthread 'a' panicked at a.rs:1:1:\ntimed out on: new()\nf(0)\ni = 2\n";
+        let mut failure = failure("a".into(), text, None);
+        failure.facts.kinds.insert(FailureKind::CpuLimit);
+        failure.facts.input = Some("new()\nf(0)".into());
+
+        separate_late_output(&mut failure);
+
+        assert_eq!(failure.message, "timed out on: new()\nf(0)");
+        assert_eq!(failure.output, "i = 1\ni = 2");
+    }
+
+    #[test]
+    fn a_quoted_panic_is_located_where_it_began() {
+        let text = "thread 'a' panicked at a.rs:4:1:\noverflow\n\n\
+            thread 'a' panicked at tests.rs:2:2:\nf(0)\nactual:   panicked: overflow\n";
+        assert_eq!(panic(text).unwrap().location, "a.rs:4:1".into());
     }
 
     #[test]

@@ -12,6 +12,8 @@
 use std::fmt::{Arguments, Display};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
+use test_events::{Facts, Kind};
+
 const ACTUAL: &str = "\nactual:   ";
 
 /// One input to the learner's code. The macros cover the usual comparisons.
@@ -36,7 +38,7 @@ impl Case<'_> {
         let formatted = panic.downcast_ref::<String>().map(String::as_str);
         match formatted.or(panic.downcast_ref::<&str>().copied()) {
             Some(message) if !is_case(message) && !message.starts_with("not yet implemented") => {
-                self.fail(format_args!("panicked: {message}"))
+                self.fail(Kind::Crash.of(format!("panicked: {message}")))
             }
             _ => resume_unwind(panic),
         }
@@ -48,12 +50,31 @@ impl Case<'_> {
     /// Always panics.
     #[track_caller]
     pub fn fail(&self, actual: impl Display) -> ! {
-        let Self { input, expected } = self;
-        panic!("{input}\nexpected: {expected}{ACTUAL}{actual}")
+        fail(self.input, self.expected, actual)
     }
 }
 
-/// Returns whether a panic message comes from [`Case::fail`].
+/// Fails the test after a check that the macros don't cover. An expected result that starts with "at most"
+/// is a limit on the code's work.
+///
+/// # Panics
+/// Always panics.
+#[track_caller]
+pub fn fail(input: impl Display, expected: impl Display, actual: impl Display) -> ! {
+    let input = input.to_string();
+    let expected = expected.to_string();
+    let actual = actual.to_string();
+    let message = format!("{input}\nexpected: {expected}{ACTUAL}{actual}");
+
+    let mut facts = Facts::about(&message);
+    if expected.starts_with("at most ") {
+        facts = facts.kind(Kind::WorkLimit);
+    }
+    facts.input(&input).comparison(&expected, &actual).report();
+    panic!("{message}")
+}
+
+/// Returns whether a panic message comes from [`fail`].
 pub(crate) fn is_case(message: &str) -> bool {
     message.contains(ACTUAL)
 }
