@@ -57,7 +57,7 @@ pub use verdict::explanation::{Certainty, Frame, KnownMistake, RuleReference, Tr
 pub use verdict::facts::{Facts, FailureKind};
 pub use verdict::filter::TestFilter;
 pub use verdict::location::Location;
-pub use verdict::sections::{Section, SectionKind};
+pub use verdict::sections::{Section, SectionFacts, SectionKind};
 pub use verdict::sources::Sources;
 pub use verdict::step::{Dependent, JudgeStep};
 pub use verdict::wait::{CpuUse, Wait};

@@ -5,8 +5,7 @@ mod handler;
 use backlings_base::syntax::{Code, Syntax};
 use backlings_course::advice::{Evidence, Rank, Remedy, RuleSet};
 use backlings_course::{Course, Exercise, File};
-use backlings_judge::markers::{ANY_TIMEOUT, NO_RESPONSE};
-use backlings_judge::{Diagnostic, Failure, Verdict, VerdictKind};
+use backlings_judge::{Diagnostic, Failure, FailureKind, Verdict, VerdictKind};
 use console::strip_ansi_codes;
 
 use crate::compiler_errors::errors;
@@ -87,7 +86,7 @@ impl Advisor<'_> {
 
         let has_timed_out = matches!(verdict.kind, VerdictKind::TimedOut { .. });
         // A test that got a wrong result has found a bug, which says more than the service's speed.
-        let has_bug = failure.is_some_and(|it| !it.says(&[ANY_TIMEOUT, NO_RESPONSE]));
+        let has_bug = failure.is_some_and(|it| !it.is(FailureKind::Timeout));
         match self.course.project_of(self.exercise) {
             Some(project) if has_timed_out && !has_bug => {
                 let variables = project.env.keys().map(String::as_str).collect();

@@ -1,7 +1,6 @@
 //! Classifies a line of a service's log by its words.
 
 use backlings_base::text::{has_word, mentions_any};
-use backlings_judge::markers;
 
 use super::structured;
 
@@ -12,7 +11,7 @@ const WARNING_WORDS: [&str; 3] = ["warn", "warning", "err"];
 
 /// Lines that say nothing about the cause: progress, access logs, and Gunicorn's reports of a worker's
 /// exit.
-const ROUTINE: [&str; 11] = [
+const ROUTINE: [&str; 10] = [
     "[info]",
     " http/1.1\" ",
     "status=",
@@ -23,7 +22,6 @@ const ROUTINE: [&str; 11] = [
     "] shutting down: master",
     "] reason: ",
     "gunicorn.errors.haltserver",
-    markers::EMPTY_LOG,
 ];
 
 /// Returns whether a line mentions an error, even inside a name such as `KeyError`.

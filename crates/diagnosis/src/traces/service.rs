@@ -1,9 +1,6 @@
 //! Reads the log and the stacks in the report of a stage's failure.
 
-use std::collections::HashSet;
-
-use backlings_judge::markers;
-use backlings_judge::{CpuUse, Failure, Section, SectionKind, Trace, Wait};
+use backlings_judge::{CpuUse, Failure, FailureKind, Section, SectionFacts, SectionKind, Trace, Wait};
 
 use super::{LearnerCode, Output, migration, without_stacks};
 use crate::project::Project;
@@ -27,33 +24,29 @@ const MISSING_INPUT: [&str; 10] = [
     "ConnectionReset",
 ];
 
-const OTHER_CONNECTION_NOTE: &str = "Note:     The logged error may come from a connection that sent nothing, \
-    such as the readiness check.";
+const OTHER_CONNECTION_NOTE: &str = 
+    "The logged error may come from a connection that sent nothing, such as the readiness check.";
 
 /// Fills in the failure's trace, and shortens its details to what a person would read.
 pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
     let code = LearnerCode::of_project(project);
-    let report = Report {
-        message: &failure.message,
-        sections: failure.sections(),
-        code: &code,
-        is_rust: project.config.uses_cargo(),
-    };
+    let report = Report::new(failure, &code, project.config.uses_cargo());
 
     let mut trace = report.trace();
     if let Some(trace) = &mut trace {
         migration::name_file(trace, &report.text(SectionKind::Log), &code);
     }
 
-    let mut details = report.shortened();
+    let mut sections = Vec::from_iter(report.sections.iter().map(|it| report.shorten(it)));
     if let Some(found) = &trace
         && report.is_from_other_connection(found)
     {
         trace = None;
-        details = format!("{OTHER_CONNECTION_NOTE}\n{details}");
+        let note = Section::new(SectionKind::Aside, "Note:     ", OTHER_CONNECTION_NOTE);
+        sections.insert(0, note);
     }
 
-    failure.details = details;
+    failure.set_sections(&sections);
     failure.trace = trace.map(Box::new);
 }
 
@@ -67,13 +60,22 @@ pub(crate) fn interpret_wait(wait: &mut Wait, project: &Project<'_>) {
 }
 
 struct Report<'a> {
-    message: &'a str,
-    sections: Vec<Section<'a>>,
+    failure: &'a Failure,
+    sections: Vec<Section>,
     code: &'a LearnerCode<'a>,
     is_rust: bool,
 }
 
-impl Report<'_> {
+impl<'a> Report<'a> {
+    fn new(failure: &'a Failure, code: &'a LearnerCode<'a>, is_rust: bool) -> Self {
+        Self {
+            failure,
+            sections: failure.sections(),
+            code,
+            is_rust,
+        }
+    }
+
     fn trace(&self) -> Option<Trace> {
         let log = Output::new(&self.text(SectionKind::Log), self.code);
         let stacks = Output::new(&self.text(SectionKind::Stacks), self.code);
@@ -91,8 +93,8 @@ impl Report<'_> {
 
     /// A TCP server's log also covers the readiness check, which connects and sends nothing.
     fn may_be_from_readiness_check(&self, trace: &Trace) -> bool {
-        let is_tcp_server = !self.text(SectionKind::Traffic).is_empty();
-        let has_exited = !self.text(SectionKind::Process).is_empty();
+        let is_tcp_server = self.has(SectionKind::Traffic, |_| true);
+        let has_exited = self.has(SectionKind::Process, |_| true);
         let lacks_input = MISSING_INPUT.iter().any(|it| trace.summary.contains(it));
 
         is_tcp_server && lacks_input && !has_exited
@@ -100,9 +102,8 @@ impl Report<'_> {
 
     /// If the test's own client got a complete response, an error about missing input isn't about it.
     fn is_from_other_connection(&self, trace: &Trace) -> bool {
-        let is_cut_short = [markers::CLOSED_CONNECTION, markers::ANY_TIMEOUT]
-            .iter()
-            .any(|phrase| self.message.contains(phrase));
+        let is_cut_short = 
+            self.failure.is(FailureKind::ClosedConnection) || self.failure.is(FailureKind::Timeout);
 
         self.may_be_from_readiness_check(trace) && self.has_responded() && !is_cut_short
     }
@@ -111,27 +112,17 @@ impl Report<'_> {
     /// several clients, one handler may have crashed while the others wait for input as usual.
     fn hang_of_its_own(&self, stacks: &Output<'_>) -> Option<Trace> {
         let cpu = self.cpu_use()?;
-        let is_unexplained = stacks.is_stuck(cpu) || self.count_clients() == 1;
+        let has_one_client = self.has(SectionKind::Traffic, |it| it.clients == Some(1));
+        let is_unexplained = stacks.is_stuck(cpu) || has_one_client;
         if !is_unexplained {
             return None;
         }
         stacks.hang(cpu)
     }
 
-    /// Counts the names in lines such as `ann sends "hi"`.
-    fn count_clients(&self) -> usize {
-        let traffic = self.text(SectionKind::Traffic);
-        let events = traffic.lines().filter_map(|line| line.split_once(' '));
-        let names = events.map(|(name, _)| name).filter(|name| *name != "The");
-        names.collect::<HashSet<_>>().len()
-    }
-
     fn has_responded(&self) -> bool {
-        let has_status = self
-            .text(SectionKind::Response)
-            .starts_with(char::is_numeric);
-        let actual = self.text(SectionKind::Actual);
-        has_status || !actual.is_empty() && !actual.starts_with(markers::NOTHING_RECEIVED)
+        self.has(SectionKind::Response, |it| it.status.is_some())
+            || !self.text(SectionKind::Actual).is_empty()
     }
 
     fn hang(&self, stacks: &Output<'_>) -> Option<Trace> {
@@ -144,15 +135,14 @@ impl Report<'_> {
 
     /// Returns `None` if the test didn't ask for the service's stacks.
     fn cpu_use(&self) -> Option<CpuUse> {
-        self.text(SectionKind::Stacks).lines().next().map(cpu_use)
+        self.sections.iter().find_map(|it| it.facts.program)
     }
 
     /// Quotes the log only if the service broke down, because a healthy one logs errors too.
     fn fallback(&self, log: &Output<'_>) -> Option<Trace> {
-        let response = self.text(SectionKind::Response);
-        let process = self.text(SectionKind::Process);
-        let has_crashed = [self.message, &process].into_iter().any(reports_crash);
-        if has_crashed || response.starts_with('5') {
+        let has_crashed = self.failure.is(FailureKind::Crash)
+            || self.has(SectionKind::Process, |it| it.status.is_some_and(|code| code != 0));
+        if has_crashed || self.has(SectionKind::Response, |it| matches!(it.status, Some(500..600))) {
             return log.logged_error().or_else(|| log.last_message());
         }
 
@@ -163,46 +153,34 @@ impl Report<'_> {
         }
     }
 
+    /// Returns whether a section of this kind meets the condition.
+    fn has(&self, kind: SectionKind, condition: impl Fn(&SectionFacts) -> bool) -> bool {
+        let mut sections = self.sections.iter();
+        sections.any(|section| section.is(kind) && condition(&section.facts))
+    }
+
     fn text(&self, kind: SectionKind) -> String {
-        let sections = self.sections.iter().filter(|section| section.kind == kind);
+        let is_wanted = |section: &&Section| section.is(kind) && !section.facts.placeholder;
+        let sections = self.sections.iter().filter(is_wanted);
         Vec::from_iter(sections.map(|section| section.lines.join("\n"))).join("\n")
     }
 
-    fn shortened(&self) -> String {
-        Vec::from_iter(self.sections.iter().map(|it| self.shorten(it))).join("\n")
-    }
-
-    fn shorten(&self, section: &Section<'_>) -> String {
+    fn shorten(&self, section: &Section) -> Section {
         let output = || Output::new(&section.lines.join("\n"), self.code);
-        let lines = match section.kind {
-            SectionKind::Log => output().without_library_frames(),
-            SectionKind::Stacks => {
-                let state = section.lines[0];
-                [vec![state.into()], output().stack_summaries(cpu_use(state))].concat()
+        let lines = match (section.facts.kind, section.facts.program) {
+            (SectionKind::Log, _) => output().without_library_frames(),
+            (SectionKind::Stacks, Some(cpu)) => {
+                [&section.lines[..1], &output().stack_summaries(cpu)].concat()
             }
-            _ => return section.to_string(),
+            _ => return section.clone(),
         };
 
-        let lines = both_ends(lines);
-        let shortened = Section {
-            lines: lines.iter().map(String::as_str).collect(),
-            ..*section
-        };
-        shortened.to_string()
+        Section {
+            facts: section.facts,
+            label: section.label.clone(),
+            lines: both_ends(lines),
+        }
     }
-}
-
-fn cpu_use(state: &str) -> CpuUse {
-    if state == markers::BUSY_PROGRAM {
-        CpuUse::Busy
-    } else {
-        CpuUse::Idle
-    }
-}
-
-fn reports_crash(text: &str) -> bool {
-    text.split_once(markers::EXIT_STATUS)
-        .is_some_and(|(_, status)| !status.starts_with('0'))
 }
 
 /// Removes the middle of a long log, and of each long line.
@@ -227,122 +205,126 @@ mod tests {
 
     use super::*;
 
-    fn summary(details: &str) -> Option<String> {
-        let failure = Failure {
-            details: details.into(),
-            ..Failure::default()
-        };
-        let report = Report {
-            message: "",
-            sections: failure.sections(),
-            code: &LearnerCode::new(Path::new("/app"), "app", &[]),
-            is_rust: true,
-        };
-        report.trace().map(|trace| trace.summary)
+    const NO_INPUT: &str = "called `Option::unwrap()` on a `None` value";
+
+    fn section(kind: SectionKind, text: &str) -> Section {
+        Section::new(kind, "", text)
+    }
+
+    fn response(status: i32) -> Section {
+        let mut response = section(SectionKind::Response, "{}");
+        response.facts.status = Some(status);
+        response
+    }
+
+    fn traffic(clients: usize) -> Section {
+        let mut traffic = section(SectionKind::Traffic, "ann connects");
+        traffic.facts.clients = Some(clients);
+        traffic
+    }
+
+    fn idle(stacks: &str) -> Section {
+        let text = format!("The program is idle.\n{stacks}");
+        let mut idle = section(SectionKind::Stacks, &text);
+        idle.facts.program = Some(CpuUse::Idle);
+        idle
+    }
+
+    fn placeholder(kind: SectionKind) -> Section {
+        let mut placeholder = section(kind, "nothing");
+        placeholder.facts.placeholder = true;
+        placeholder
+    }
+
+    fn log(text: &str) -> Section {
+        section(SectionKind::Log, text)
+    }
+
+    fn panic_log(error: &str) -> Section {
+        log(&format!("thread 'a' panicked at src/main.rs:1:2:\n{error}"))
+    }
+
+    fn failure(sections: &[Section]) -> Failure {
+        let mut failure = Failure::default();
+        failure.set_sections(sections);
+        failure
+    }
+
+    fn summary(sections: &[Section]) -> Option<String> {
+        let code = LearnerCode::new(Path::new("/app"), "app", &[]);
+        let trace = Report::new(&failure(sections), &code, true).trace();
+        trace.map(|trace| trace.summary)
     }
 
     #[test]
     fn an_ordinary_log_line_only_explains_a_service_that_broke_down() {
-        assert_eq!(
-            summary("Response: 500\nLog:      no table").unwrap(),
-            "no table"
-        );
-        assert_eq!(summary("Response: 404\nLog:      error: no user"), None);
-        assert_eq!(summary("Received: \"a\"\nLog:      error: EOF"), None);
+        let received = section(SectionKind::Actual, "a");
+        let empty_log = placeholder(SectionKind::Log);
+
+        let broken = summary(&[response(500), log("no table")]);
+        assert_eq!(broken.unwrap(), "no table");
+        assert_eq!(summary(&[response(500), empty_log]), None);
+        assert_eq!(summary(&[response(404), log("error: no user")]), None);
+        assert_eq!(summary(&[received, log("error: EOF")]), None);
     }
 
     #[test]
     fn an_error_about_missing_input_is_not_the_cause_of_a_complete_response() {
-        const ANSWERED: &str = "Traffic:  a connects\nReceived: hi";
-        const NO_INPUT: &str = "called `Option::unwrap()` on a `None` value";
+        let is_from_other = |sections: &[Section], error: &str, kind: Option<FailureKind>| {
+            let mut failure = failure(&[sections, &[panic_log(error)]].concat());
+            failure.facts.kinds.extend(kind);
 
-        for (message, details, error, is_from_other) in [
-            ("a different body", ANSWERED, NO_INPUT, true),
-            ("a different body", ANSWERED, "no such user", false),
-            (
-                "the server closed the connection",
-                ANSWERED,
-                NO_INPUT,
-                false,
-            ),
-            ("the read timed out", ANSWERED, NO_INPUT, false),
-            (
-                "",
-                "Traffic:  a connects\nReceived: nothing",
-                NO_INPUT,
-                false,
-            ),
-            (
-                "",
-                &format!("{ANSWERED}\nProcess:  exited"),
-                NO_INPUT,
-                false,
-            ),
-            ("", "Response: 500", NO_INPUT, false),
-        ] {
-            let failure = Failure {
-                details: format!(
-                    "{details}\nLog:      thread 'a' panicked at src/main.rs:1:2:\n          {error}"
-                ),
-                ..Failure::default()
-            };
-            let report = Report {
-                message,
-                sections: failure.sections(),
-                code: &LearnerCode::new(Path::new("/app"), "app", &[]),
-                is_rust: true,
-            };
+            let code = LearnerCode::new(Path::new("/app"), "app", &[]);
+            let report = Report::new(&failure, &code, true);
+            report.is_from_other_connection(&report.trace().unwrap())
+        };
+        let answered = [traffic(1), section(SectionKind::Actual, "hi")];
+        let silent = [traffic(1), placeholder(SectionKind::Actual)];
+        let exited = [&answered[..], &[section(SectionKind::Process, "exited")]].concat();
 
-            let found = report.is_from_other_connection(&report.trace().unwrap());
-            assert_eq!(found, is_from_other, "{message}: {}", failure.details);
+        assert!(is_from_other(&answered, NO_INPUT, None));
+        assert!(!is_from_other(&answered, "no such user", None));
+        for kind in [FailureKind::ClosedConnection, FailureKind::Timeout] {
+            assert!(!is_from_other(&answered, NO_INPUT, Some(kind)));
         }
+        assert!(!is_from_other(&silent, NO_INPUT, None));
+        assert!(!is_from_other(&exited, NO_INPUT, None));
+        assert!(!is_from_other(&[response(500)], NO_INPUT, None));
     }
 
     #[test]
     fn a_hang_takes_precedence_over_an_error_that_may_be_from_the_readiness_check() {
-        const TWO_CLIENTS: &str = "ann connects\n          bob connects";
         let code = "line.split()[0]\nsock.recv(9)\nwith lock:";
         let files = [File::new("main.py", code)];
+        let code = LearnerCode::new(Path::new("/app"), "app", &files);
 
-        for (traffic, error, waiting_line, blamed_line) in [
-            ("ann connects", "IndexError", 2, 2),
-            ("ann connects", "KeyError", 2, 1),
-            (TWO_CLIENTS, "IndexError", 3, 3),
-            (TWO_CLIENTS, "IndexError", 2, 1),
+        for (clients, error, waiting_line, blamed_line) in [
+            (1, "IndexError", 2, 2),
+            (1, "KeyError", 2, 1),
+            (2, "IndexError", 3, 3),
+            (2, "IndexError", 2, 1),
         ] {
-            let details = format!(
-                "Traffic:  {traffic}
-Log:      Traceback (most recent call last):
-            File \"/app/main.py\", line 1, in serve
-          {error}: 0
-Stacks:   The program is idle.
-          Thread with a connection (most recent call first):
-            File \"/app/main.py\", line {waiting_line} in serve"
+            let traceback = format!(
+                "Traceback (most recent call last):
+  File \"/app/main.py\", line 1, in serve
+{error}: 0"
             );
-            let failure = Failure {
-                details,
-                ..Failure::default()
-            };
-            let report = Report {
-                message: "the read timed out",
-                sections: failure.sections(),
-                code: &LearnerCode::new(Path::new("/app"), "app", &files),
-                is_rust: false,
-            };
+            let stacks = format!(
+                "Thread with a connection (most recent call first):
+  File \"/app/main.py\", line {waiting_line} in serve"
+            );
+            let failure = failure(&[traffic(clients), log(&traceback), idle(&stacks)]);
 
-            let frame = report.trace().unwrap().frame.unwrap();
-            assert_eq!(frame.line, blamed_line, "{}", failure.details);
+            let trace = Report::new(&failure, &code, false).trace().unwrap();
+            assert_eq!(trace.frame.unwrap().line, blamed_line, "{}", failure.details);
         }
     }
 
     #[test]
     fn a_panic_takes_precedence_over_a_hang() {
-        let hang = "Stacks:   The program is idle.";
-        let panic = "Log:      thread 'a' panicked at src/main.rs:1:2:\n          no name";
-
-        assert!(summary(hang).unwrap().contains("blocked"));
+        assert!(summary(&[idle("")]).unwrap().contains("blocked"));
         assert_eq!(
-            summary(&format!("{panic}\n{hang}")).unwrap(),
+            summary(&[panic_log("no name"), idle("")]).unwrap(),
             "panicked: no name"
         );
     }

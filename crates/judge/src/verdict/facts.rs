@@ -1,10 +1,11 @@
 //! What the kit has reported about a failure, besides its message. `docs/reference/events.md` defines it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
 use super::Location;
+use super::sections::ReportedSection;
 
 /// Why a test failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
@@ -12,7 +13,7 @@ use super::Location;
 pub enum FailureKind {
     /// A status code or an exit status is wrong.
     WrongStatus,
-    /// The learner's code panicked or raised an exception.
+    /// The learner's code panicked, raised an exception or exited with an error.
     Crash,
     /// The code used up its CPU time.
     CpuLimit,
@@ -52,4 +53,6 @@ pub struct Facts {
     /// Whether the remaining tests would only wait too. For example, Rust code keeps running after its
     /// deadline, because a thread can't be killed.
     pub ends_run: bool,
+    /// The sections of the details, by the index of their first line. `Failure::sections` reads them.
+    pub sections: BTreeMap<usize, ReportedSection>,
 }

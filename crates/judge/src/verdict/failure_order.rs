@@ -2,8 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::markers;
-use crate::{Failure, Verdict};
+use crate::{Failure, FailureKind, Verdict};
 
 /// How much a failure says about the others, from most to least.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,7 +60,7 @@ impl Verdict {
         if !self.of_project {
             return Role::Ordinary;
         }
-        if failure.message.contains(markers::WRONG_PORT) {
+        if failure.is(FailureKind::WrongPort) {
             return Role::WrongPort;
         }
 
@@ -135,6 +134,8 @@ mod tests {
         let mut hang = failure("hang", "backend b must get a probe");
         hang.trace = crash.trace.clone();
         hang.trace.as_mut().unwrap().kind = TraceKind::Hang;
+        let mut port = failure("port", "it listens on 7878");
+        port.facts.kinds.insert(FailureKind::WrongPort);
 
         let verdict = Verdict {
             of_project,
@@ -147,10 +148,7 @@ mod tests {
                 ),
                 hang,
                 crash,
-                failure(
-                    "port",
-                    "it listens on 7878, but it has to listen on the port in PORT",
-                ),
+                port,
             ],
             ..Verdict::default()
         };

@@ -25,7 +25,6 @@ use explanation::{Frame, KnownMistake, RuleReference, Trace};
 use facts::{Facts, FailureKind};
 use filter::TestFilter;
 use location::Location;
-use sections::Section;
 use sources::Sources;
 
 /// The result of judging one set of sources.
@@ -351,11 +350,6 @@ impl Failure {
         let frame = self.trace.as_ref().and_then(|trace| trace.frame.as_ref());
         let reported = self.location.clone().filter(|it| !it.is_in_library());
         frame.map(Frame::location).or(reported)
-    }
-
-    /// Splits the details into the request, the response, the log and so on.
-    pub fn sections(&self) -> Vec<Section<'_>> {
-        sections::parse(&self.details)
     }
 
     /// Returns whether the test failed because it reached a `todo!`.

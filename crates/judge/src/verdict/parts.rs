@@ -1,7 +1,6 @@
 //! Works out which parts of a long exercise a verdict passes.
 
-use super::markers;
-use crate::{Failure, Verdict, VerdictKind};
+use crate::{Failure, FailureKind, Verdict, VerdictKind};
 
 impl Verdict {
     /// Returns the number of the part that a test belongs to. The learner's own tests have none.
@@ -16,11 +15,7 @@ impl Verdict {
 
     /// Returns whether the service ended before any test could use it.
     pub fn fails_to_start(&self) -> bool {
-        let ending = [markers::DURING, markers::STARTUP].concat();
-        let is_early_exit = |failure: &Failure| {
-            let first_sentence = failure.message.split(['.', '\n']).next();
-            first_sentence.is_some_and(|it| it.ends_with(&ending))
-        };
+        let is_early_exit = |failure: &Failure| failure.is(FailureKind::StartupExit);
 
         self.kind == VerdictKind::TestsFailed
             && self.of_project
@@ -94,26 +89,25 @@ mod tests {
     #[test]
     fn a_service_that_does_not_start_breaks_no_part() {
         let parts = r#"[{"title": "A", "tests": ["a"]}, {"title": "B", "tests": ["b"]}]"#;
-        for (message, broken_part) in [
-            ("the service exited with status 1 during startup", None),
-            ("the service exited with status 0 during startup. A", None),
-            ("the service was killed by signal 11 during startup", None),
-            ("the service exited with status 1 during a restart", Some(1)),
+        for (kind, broken_part) in [
+            (FailureKind::StartupExit, None),
+            (FailureKind::Exit, Some(1)),
         ] {
+            let mut failure = Failure {
+                test: "a".into(),
+                ..Failure::default()
+            };
+            failure.facts.kinds.insert(kind);
             let verdict = Verdict {
                 kind: VerdictKind::TestsFailed,
                 of_project: true,
                 parts: serde_json::from_str(parts).unwrap(),
                 parts_passed_before: 1,
                 expected: vec!["a".into(), "b".into()],
-                failures: vec![Failure {
-                    test: "a".into(),
-                    message: message.into(),
-                    ..Failure::default()
-                }],
+                failures: vec![failure],
                 ..Verdict::default()
             };
-            assert_eq!(verdict.broken_part(), broken_part, "{message}");
+            assert_eq!(verdict.broken_part(), broken_part, "{kind:?}");
         }
     }
 

@@ -1,35 +1,50 @@
-//! Splits the report of a stage's failure into its labeled sections.
-//!
-//! The kit writes a label in the first columns of a section's first line, and indents the others.
+//! Splits a failure's details into the sections that the kit has reported, and the text between them.
 
 use std::fmt;
 
-use super::markers;
+use serde::Deserialize;
 
-/// The number of columns that the kit reserves for a label.
-const LABEL_WIDTH: usize = 10;
+use crate::{CpuUse, Failure};
 
 /// A part of a failure's details.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Section<'a> {
-    pub kind: SectionKind,
-    /// The label with its colon, such as `Request:`. It is empty for text without one.
-    pub label: &'a str,
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Section {
+    pub facts: SectionFacts,
+    /// The label with its colon and the spaces after it. It is empty for text without one.
+    pub label: String,
     /// The lines, without the columns of the label.
-    pub lines: Vec<&'a str>,
+    pub lines: Vec<String>,
+}
+
+/// What the kit has reported about a section's text.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default)]
+pub struct SectionFacts {
+    pub kind: SectionKind,
+    /// Whether the text only stands in for an empty log, or for a response that never came.
+    pub placeholder: bool,
+    /// A response's status code, or a process's exit status.
+    pub status: Option<i32>,
+    /// What the service was doing when its stacks were requested.
+    pub program: Option<CpuUse>,
+    /// How many clients appear in the traffic.
+    pub clients: Option<usize>,
+    /// The index of the event that explains the most, such as an injected fault.
+    pub key_line: Option<usize>,
 }
 
 /// What a [`Section`] contains.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub enum SectionKind {
     /// The request line with its headers, and then the body.
     Request,
+    /// The response's status and body.
+    Response,
     /// The last events on the test's connections, oldest first.
     Traffic,
     /// A call log or a timeline, oldest first.
     Events,
-    /// The response's status and body.
-    Response,
     /// The part of the response that the failed check was about.
     Finding,
     Expected,
@@ -39,123 +54,143 @@ pub enum SectionKind {
     Process,
     /// What the service printed.
     Log,
-    /// Where the threads of a service that didn't respond were.
+    /// A line that says whether a service that didn't respond was busy, and then its stack dump.
     Stacks,
-    /// The commands that reproduce the failure, with their heading.
+    /// The test's circumstances, as opposed to its failure.
+    Aside,
+    /// The commands that reproduce the failure, with their introduction.
     Reproduction,
+    /// A remark about those commands.
+    Remark,
+    /// A line that says how to rerun the test, or where its full record is.
+    Pointer,
+    /// Any other evidence, including whatever a test prints by itself.
+    #[default]
     Other,
 }
 
-impl SectionKind {
-    fn of_label(label: &str) -> Self {
-        match label {
-            markers::REQUEST_LABEL => Self::Request,
-            markers::TRAFFIC_LABEL => Self::Traffic,
-            markers::PROCESS_LABEL => Self::Process,
-            markers::RESPONSE_LABEL => Self::Response,
-            markers::EXPECTED_LABEL => Self::Expected,
-            markers::ACTUAL_LABEL | markers::RECEIVED_LABEL => Self::Actual,
-            markers::LOG_LABEL | markers::LOG_TAIL_LABEL => Self::Log,
-            markers::STACKS_LABEL => Self::Stacks,
-            _ if markers::EVENT_LABELS.contains(&label) => Self::Events,
-            _ if markers::FINDING_LABELS.contains(&label) => Self::Finding,
-            _ => Self::Other,
-        }
-    }
+/// The size and the facts of a section that the kit has reported.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+pub struct ReportedSection {
+    #[serde(flatten)]
+    facts: SectionFacts,
+    /// The number of lines.
+    pub(crate) lines: usize,
+    /// The number of bytes that the label or its indentation takes in each line.
+    #[serde(default)]
+    pub(crate) margin: usize,
 }
 
-impl<'a> Section<'a> {
-    fn starting_with(line: &'a str) -> Self {
-        let (label, text) = split_label(line).unwrap_or(("", line));
-        let kind = if line.starts_with(markers::REPRODUCTION_HEADING) {
-            SectionKind::Reproduction
-        } else {
-            SectionKind::of_label(label)
-        };
-
+impl Section {
+    /// Creates a section that has no facts besides its kind.
+    pub fn new(kind: SectionKind, label: &str, text: &str) -> Self {
         Self {
-            kind,
-            label,
-            lines: vec![text],
+            facts: SectionFacts {
+                kind,
+                ..SectionFacts::default()
+            },
+            label: label.into(),
+            lines: text.split('\n').map(String::from).collect(),
         }
     }
 
-    /// Returns the text of `line` if it belongs to this section.
-    fn continuation(&self, line: &'a str) -> Option<&'a str> {
-        if self.label.is_empty() {
-            return line.starts_with(' ').then_some(line);
-        }
+    pub fn is(&self, kind: SectionKind) -> bool {
+        self.facts.kind == kind
+    }
 
-        let (margin, text) = line.split_at_checked(LABEL_WIDTH)?;
-        margin.trim().is_empty().then_some(text)
+    fn reported(reported: &ReportedSection, lines: &[&str]) -> Self {
+        let text = |line: &&str| line.get(reported.margin..).unwrap_or_default().to_owned();
+        Self {
+            facts: reported.facts,
+            label: lines[0].get(..reported.margin).unwrap_or(lines[0]).into(),
+            lines: lines.iter().map(text).collect(),
+        }
     }
 }
 
 /// Writes the section as the kit does, without a final line break.
-impl fmt::Display for Section<'_> {
+impl fmt::Display for Section {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let width = if self.label.is_empty() {
-            0
-        } else {
-            LABEL_WIDTH
-        };
-        let separator = format!("\n{:width$}", "");
-        write!(f, "{:width$}{}", self.label, self.lines.join(&separator))
+        let line_break = format!("\n{}", " ".repeat(self.label.len()));
+        let text = self.lines.join("\n").replace('\n', &line_break);
+        write!(f, "{}{text}", self.label)
     }
 }
 
-pub(crate) fn parse(details: &str) -> Vec<Section<'_>> {
-    let mut sections: Vec<Section<'_>> = Vec::new();
-    for line in details.lines() {
-        if let Some(section) = sections.last_mut()
-            && let Some(text) = section.continuation(line)
-        {
-            section.lines.push(text);
-        } else {
-            sections.push(Section::starting_with(line));
+impl Failure {
+    /// Splits the details into the request, the response, the log and so on. Where the kit has reported
+    /// nothing, a section is a line with the indented ones below it.
+    pub fn sections(&self) -> Vec<Section> {
+        let lines = Vec::from_iter(self.details.lines());
+        let reported = &self.facts.sections;
+
+        let mut sections = Vec::new();
+        let mut start = 0;
+        while start < lines.len() {
+            let rest = &lines[start..];
+            let section = if let Some(reported) = reported.get(&start) {
+                Section::reported(reported, &rest[..reported.lines.clamp(1, rest.len())])
+            } else {
+                let continues = |&index: &usize| {
+                    rest[index].starts_with(' ') && !reported.contains_key(&(start + index))
+                };
+                let last = (1..rest.len()).take_while(continues).count();
+                Section::new(SectionKind::Other, "", &rest[..=last].join("\n"))
+            };
+
+            start += section.lines.len();
+            sections.push(section);
+        }
+        sections
+    }
+
+    /// Replaces the details.
+    pub fn set_sections(&mut self, sections: &[Section]) {
+        let texts = Vec::from_iter(sections.iter().map(Section::to_string));
+        self.details = texts.join("\n");
+
+        self.facts.sections.clear();
+        let mut start = 0;
+        for (section, text) in sections.iter().zip(&texts) {
+            let reported = ReportedSection {
+                facts: section.facts,
+                lines: text.split('\n').count(),
+                margin: section.label.len(),
+            };
+            self.facts.sections.insert(start, reported);
+            start += reported.lines;
         }
     }
-    sections
-}
-
-fn split_label(line: &str) -> Option<(&str, &str)> {
-    let (margin, text) = line.split_at_checked(LABEL_WIDTH)?;
-    let label = margin.strip_suffix(' ')?.trim_end();
-    let is_label = label.starts_with(char::is_uppercase) && label.ends_with(':');
-    is_label.then_some((label, text))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const REPORT: &str = "\
-Request:  POST /api/users
-          {}
-Log tail: Traceback:
-            File \"app.py\"
-          Response: 200
-To reproduce this, run:
-  curl localhost
-See rule 2";
-
     #[test]
-    fn a_label_inside_the_log_starts_no_section() {
-        use SectionKind::{Log, Other, Reproduction, Request};
+    fn sections_are_read_as_they_were_set() {
+        let sections = [
+            Section::new(SectionKind::Other, "", "A timeline:\n  first"),
+            Section::new(SectionKind::Log, "Log: ", "starting\n\nResponse: 200"),
+            Section::new(SectionKind::Pointer, "", "  See timeline.html"),
+        ];
+        let mut failure = Failure::default();
 
-        let sections = parse(REPORT);
+        failure.set_sections(&sections);
 
-        let kinds = Vec::from_iter(sections.iter().map(|it| it.kind));
-        assert_eq!(kinds, [Request, Log, Reproduction, Other]);
-        assert_eq!(
-            sections[1].lines,
-            ["Traceback:", "  File \"app.py\"", "Response: 200"]
-        );
+        assert!(failure.details.contains("Log: starting\n     \n     Resp"));
+        assert_eq!(failure.sections(), sections);
     }
 
     #[test]
-    fn sections_are_written_as_they_were_read() {
-        let written = Vec::from_iter(parse(REPORT).iter().map(Section::to_string));
-        assert_eq!(written.join("\n"), REPORT);
+    fn a_label_means_nothing_unless_the_kit_has_reported_it() {
+        let failure = Failure {
+            details: "Log:      one\n          two\nRequest:  GET /".into(),
+            ..Failure::default()
+        };
+
+        let expected = ["Log:      one\n          two", "Request:  GET /"];
+        let expected = expected.map(|text| Section::new(SectionKind::Other, "", text));
+        assert_eq!(failure.sections(), expected);
     }
 }

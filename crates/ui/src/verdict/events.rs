@@ -1,7 +1,6 @@
 //! Ranks a timeline, a call log or a connection's traffic, whose end matters most.
 
 use backlings_base::text::indentation;
-use backlings_judge::markers::{CLIENT_SENDS, INJECTED_FAULT};
 
 use super::rows::{Link, Rank, Row, Tier, demote_after, distant, ranked};
 use super::wrapping::Format;
@@ -13,25 +12,17 @@ const LEAD_EVENTS: usize = 8;
 /// The rank of an event that is shown even if the learner already sees an error and their line.
 const KEY_EVENT: Rank = Tier::Input.at(1);
 
-/// Returns the index of the last thing that a client sent. Its response is shown separately.
-pub(super) fn last_sent(events: &[String]) -> Option<usize> {
-    events.iter().rposition(|it| it.contains(CLIENT_SENDS))
-}
-
-/// Prefers the event at `key`, the latest injected fault, and then the latest events.
+/// Prefers the events whose indexes are in `keys`, and then the latest ones.
 pub(super) fn rows(
     events: &[String],
-    key: Option<usize>,
+    keys: &[usize],
     is_explained: bool,
     indent: &str,
     format: Format<'_>,
 ) -> Vec<Row> {
-    let is_fault = |event: &String| event.trim_start().starts_with(INJECTED_FAULT);
-    let fault = events.iter().rposition(is_fault);
-
     let mut rows = Vec::new();
     for (index, event) in events.iter().enumerate() {
-        let is_key = [key, fault].contains(&Some(index));
+        let is_key = keys.contains(&index);
         let rank = match events.len() - 1 - index {
             _ if is_key => KEY_EVENT,
             age if is_explained => distant(age),

@@ -76,10 +76,9 @@ pub(super) fn rows(lines: &[String], format: Format<'_>) -> Vec<Row> {
     rows
 }
 
-/// Returns whether a line only says how to reproduce a failure, or where its full record is.
+/// Returns whether a line only names the case that failed, so that it can be reproduced.
 pub(super) fn is_pointer(line: &str) -> bool {
-    let line = line.trim_start();
-    markers::POINTERS.iter().any(|it| line.starts_with(it))
+    line.trim_start().starts_with(markers::CASE_LINE)
 }
 
 /// Wraps such a line, which is of no use unless it is whole.

@@ -2,7 +2,6 @@
 
 use backlings_base::paths;
 use backlings_base::text::and_list;
-use backlings_judge::markers::{ASIDE_LABELS, REPRODUCTION_REMARK};
 use backlings_judge::{Failure, RuleReference, Section, SectionKind, Trace};
 
 use super::passages::{Passage, TRACEBACK, passages};
@@ -22,7 +21,7 @@ pub(super) fn rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
     let report = Report {
         trace: failure.trace.as_deref().filter(|it| !it.summary.is_empty()),
         difference: first_difference(&sections),
-        has_finding: sections.iter().any(|it| it.kind == SectionKind::Finding),
+        has_finding: sections.iter().any(|it| it.is(SectionKind::Finding)),
         has_list: passages.iter().any(|it| matches!(it, Passage::List(_))),
         format,
     };
@@ -32,7 +31,7 @@ pub(super) fn rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
         rows.extend(match passage {
             Passage::Labeled(section) => report.labeled(section),
             Passage::List(section) => report.list(section),
-            Passage::Replay(text) => report.replay(text),
+            Passage::Replay { commands, remark } => report.replay(commands, remark),
             Passage::Pointer(text) => message::pointer_rows(&report.lines(text).concat(), format),
             Passage::Prose(text) => report.prose(text.trim_end()),
         });
@@ -60,9 +59,9 @@ fn rule_reference(rules: &RuleReference) -> String {
 }
 
 /// Counts the visible characters that the expected and the actual value start with in common.
-fn first_difference(sections: &[Section<'_>]) -> usize {
+fn first_difference(sections: &[Section]) -> usize {
     let [expected, actual] = [SectionKind::Expected, SectionKind::Actual].map(|kind| {
-        let section = sections.iter().find(|section| section.kind == kind);
+        let section = sections.iter().find(|section| section.is(kind));
         section.map_or(Vec::new(), |it| message::visible(&it.lines.concat()))
     });
     let pairs = expected.iter().zip(&actual);
@@ -87,22 +86,23 @@ impl Report<'_> {
         self.trace.is_some_and(Trace::is_located_error)
     }
 
-    fn labeled(&self, section: &Section<'_>) -> Vec<Row> {
+    fn labeled(&self, section: &Section) -> Vec<Row> {
         let lines = Vec::from_iter(sanitize::lines(
             &section.lines.join("\n"),
             self.format.style,
         ));
-        let mut rows = match section.kind {
+        let mut rows = match section.facts.kind {
             SectionKind::Log => {
                 log::rows(&lines, self.trace, self.is_explained(), INDENT, self.format)
             }
-            SectionKind::Traffic => self.events(&lines, events::last_sent(&lines), INDENT),
-            SectionKind::Events => self.events(&lines, lines.len().checked_sub(1), INDENT),
+            // The response to the last thing that a client sent is shown separately.
+            SectionKind::Traffic => self.events(&lines, section.facts.key_line.as_slice(), INDENT),
+            SectionKind::Events => self.timeline(&lines, section.facts.key_line, INDENT),
             SectionKind::Finding => self.finding(&lines),
             _ => self.value(section, &lines),
         };
 
-        let label = sanitize::one_line(section.label, self.format.style);
+        let label = sanitize::one_line(section.label.trim_end(), self.format.style);
         let label = format!("{:1$}", format!("    {label}"), INDENT.len());
         self.format.label(&label, &mut rows);
         rows
@@ -110,20 +110,20 @@ impl Report<'_> {
 
     /// Ranks the rows of a request, a response or another value by their distance from its start, or
     /// from the first difference.
-    fn value(&self, section: &Section<'_>, lines: &[String]) -> Vec<Row> {
+    fn value(&self, section: &Section, lines: &[String]) -> Vec<Row> {
         let wrapped = lines.iter().flat_map(|it| self.format.indented(INDENT, it));
         let mut rows = Vec::from_iter(wrapped.map(|text| Row::new(Tier::Filler, text)));
 
-        let is_compared = matches!(section.kind, SectionKind::Expected | SectionKind::Actual);
+        let is_compared = section.is(SectionKind::Expected) || section.is(SectionKind::Actual);
         let best_row = message::row_of(if is_compared { self.difference } else { 0 }, &rows);
 
         // The raw exchange gives way to what the test has made of it.
         let is_summarized = self.has_finding || self.has_list;
-        let best_ranks: &[Rank] = match section.kind {
+        let best_ranks: &[Rank] = match section.facts.kind {
             SectionKind::Request if is_summarized => &[Tier::Input.at(6), Tier::Lead.at(6)],
             SectionKind::Response | SectionKind::Process if is_summarized => &[Tier::Lead.at(7)],
             SectionKind::Request => &[Tier::Input.at(1), Tier::Input.at(2)],
-            _ if ASIDE_LABELS.contains(&section.label) => &[Tier::Detail.at(3)],
+            SectionKind::Aside | SectionKind::Stacks => &[Tier::Detail.at(3)],
             // The error in the log may be unrelated to a wrong value, so both are shown.
             _ if self.is_explained() && is_compared => &[Tier::Input.at(0)],
             _ if self.is_explained() => &[Tier::Detail.at(0)],
@@ -160,12 +160,18 @@ impl Report<'_> {
         rows
     }
 
-    fn events(&self, lines: &[String], key: Option<usize>, indent: &str) -> Vec<Row> {
-        events::rows(lines, key, self.is_explained(), indent, self.format)
+    fn events(&self, lines: &[String], keys: &[usize], indent: &str) -> Vec<Row> {
+        events::rows(lines, keys, self.is_explained(), indent, self.format)
+    }
+
+    /// Prefers the last event, and the one at `key`.
+    fn timeline(&self, lines: &[String], key: Option<usize>, indent: &str) -> Vec<Row> {
+        let keys = Vec::from_iter(key.into_iter().chain(lines.len().checked_sub(1)));
+        self.events(lines, &keys, indent)
     }
 
     /// Prefers the end of a list. Its heading is of no use without an entry.
-    fn list(&self, section: &Section<'_>) -> Vec<Row> {
+    fn list(&self, section: &Section) -> Vec<Row> {
         let lines = Vec::from_iter(sanitize::lines(&section.to_string(), self.format.style));
         let Some((heading, entries)) = lines.split_first() else {
             return Vec::new();
@@ -174,15 +180,14 @@ impl Report<'_> {
         let heading = format!("    {heading}");
         let mut rows = self.format.rows(Tier::Input.at(2), &heading);
         bind(&mut rows);
-        rows.extend(self.events(entries, entries.len().checked_sub(1), "    "));
+        let key = section.facts.key_line.and_then(|it| it.checked_sub(1));
+        rows.extend(self.timeline(entries, key, "    "));
         join(&mut rows);
         rows
     }
 
     /// Keeps the commands together with their heading, but not with the remarks that follow them.
-    fn replay(&self, text: &str) -> Vec<Row> {
-        let commands_end = text.find(REPRODUCTION_REMARK).unwrap_or(text.len());
-        let (commands, remarks) = text.split_at(commands_end);
+    fn replay(&self, commands: &str, remarks: &str) -> Vec<Row> {
         let mut rows = message::rows(&self.lines(commands), self.format);
         let rank = if rows.len() <= SHORT_REPLAY_ROWS {
             Tier::Pointer.into()
@@ -192,7 +197,7 @@ impl Report<'_> {
         rows.iter_mut().for_each(|row| row.rank = rank);
         bind(&mut rows);
 
-        let mut remarks = message::rows(&self.lines(remarks.trim_start()), self.format);
+        let mut remarks = message::rows(&self.lines(remarks), self.format);
         demote_after(0, Tier::Extra, &mut remarks);
         bind(&mut remarks);
         if let Some((command, remark)) = rows.last_mut().zip(remarks.first_mut()) {

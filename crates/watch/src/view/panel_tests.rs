@@ -1,6 +1,6 @@
 //! Tests for the sizes of an editor's terminal panel, below the code or next to it.
 
-use backlings_judge::{Dependent, Frame, JudgeStep, Trace, TraceKind, Verdict, VerdictKind};
+use backlings_judge::{Dependent, Frame, JudgeStep, Section, SectionKind, Trace, TraceKind, Verdict, VerdictKind};
 use backlings_ui::Size;
 
 use crate::keybindings::Action;
@@ -56,18 +56,23 @@ pub(super) fn server_error() -> Verdict {
     let failure = &mut failed.failures[0];
     failure.test = "an_article_can_be_created_and_read_back".into();
     failure.message = "POST /api/articles returned status 500, but 201 was expected".into();
-    failure.details = r#"Request:  POST /api/articles
-          {"article":{"title":"How to train your dragon","body":"Believe"}}
-Response: 500 {"errors":{"body":["internal error"]}}
-Log:      Traceback (most recent call last):
-            File "conduit/articles.py", line 31, in create
-              db.execute(INSERT, row)
-          sqlite3.OperationalError: no such table: articles
-          POST /api/articles 500
-To reproduce it, in separate terminals:
+    let request = r#"POST /api/articles
+{"article":{"title":"How to train your dragon","body":"Believe"}}"#;
+    let response = r#"500 {"errors":{"body":["internal error"]}}"#;
+    let log = r#"Traceback (most recent call last):
+  File "conduit/articles.py", line 31, in create
+    db.execute(INSERT, row)
+sqlite3.OperationalError: no such table: articles
+POST /api/articles 500"#;
+    let commands = "To reproduce it, in separate terminals:
   backlings serve conduit_articles
-  curl -i localhost:8080/api/articles"#
-        .into();
+  curl -i localhost:8080/api/articles";
+    failure.set_sections(&[
+        Section::new(SectionKind::Request, "Request: ", request),
+        Section::new(SectionKind::Response, "Response: ", response),
+        Section::new(SectionKind::Log, "Log: ", log),
+        Section::new(SectionKind::Reproduction, "", commands),
+    ]);
     failure.trace = Some(Box::new(Trace {
         kind: TraceKind::Error,
         summary: "sqlite3.OperationalError: no such table: articles".into(),

@@ -246,18 +246,24 @@ impl Gateway {
 
     fn report_failure(&self, actual: &str) {
         interval::record_failure();
-        let mut text =
-            report::labeled("Actual:", &Vec::from_iter(actual.lines().map(String::from)));
-        text += &report::events(&self.traffic.state().events, self.focus.borrow().as_ref());
-        text += &report::config(&self.config);
-        // Names are easier to follow than ports.
+        let actual = Vec::from_iter(actual.lines().map(String::from));
+        let calls = report::events(&self.traffic.state().events, self.focus.borrow().as_ref());
+        let config = report::config(&self.config);
+
+        let mut text = String::new();
+        for (label, lines) in [("Actual:", actual), ("Calls:", calls), ("Config:", config)] {
+            text += &report::labeled(label, &lines, |line| self.name_backends(line));
+        }
+        text += &report::process(self.process.as_ref(), &self.log);
+        print!("{text}");
+    }
+
+    /// Replaces the backends' addresses, because names are easier to follow than ports.
+    fn name_backends(&self, mut text: String) -> String {
         for (name, (backend, _)) in self.backends.borrow().iter() {
             text = text.replace(&backend.address.to_string(), &format!("<{name}>"));
         }
-        print!(
-            "{text}{}",
-            report::process(self.process.as_ref(), &self.log)
-        );
+        text
     }
 }
 

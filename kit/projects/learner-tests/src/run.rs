@@ -8,6 +8,7 @@ use std::time::Duration;
 use std::{env, io};
 
 use blackbox::{EVENTS_VARIABLE, Launch, TempDir, lock, poll_for, project_dir};
+use test_events::Facts;
 
 use crate::proxy::Proxy;
 use crate::{Request, Response};
@@ -88,8 +89,9 @@ pub(crate) fn run_command(
         output: String::from_utf8_lossy(&fs::read(log).unwrap_or_default()).into(),
     };
     if status.is_none() && run.output.len() as u64 > MAX_OUTPUT_BYTES {
-        // backlings recognizes this wording and stops the run.
-        run.fail("your `test` command doesn't stop writing. Is a test stuck in a loop?");
+        let message = "your `test` command doesn't stop writing. Is a test stuck in a loop?";
+        Facts::about(message).ends_run().report();
+        run.fail(message);
     }
     if status.is_none() {
         run.fail(&format!(

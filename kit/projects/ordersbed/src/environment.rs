@@ -2,6 +2,7 @@
 
 use std::cell::Cell;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::process::ExitStatus;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, Receiver, Sender};
@@ -9,7 +10,8 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use awssim::http::{Request, Response};
-use subprocess::{Log, Pool, Process, describe_exit, project_dir, start_command};
+use subprocess::{Log, Pool, Process, describe_exit, project_dir, report, start_command};
+use test_events::Kind;
 
 use crate::isolation::isolate;
 
@@ -108,23 +110,33 @@ impl Environment {
                 return Ok(exchange);
             }
             if let Some(status) = self.process.wait(Duration::ZERO) {
-                return Err(format!(
-                    "the program {} during {activity}. It has to keep asking the Runtime API for \
-                     events, even after a function fails.",
-                    describe_exit(status)
-                ));
+                return Err(exit_message(status, activity));
             }
         }
         drop(wait);
 
         subprocess::record_timeout();
         print!("{}", self.process.stacks());
-        // backlings recognizes this wording and stops the run.
-        Err(format!(
-            "timed out after {} s without a request from the program. Is it stuck, or does it ignore \
-             AWS_LAMBDA_RUNTIME_API or AWS_ENDPOINT_URL? While testing: {activity}",
+        let problem = format!(
+            "{} s without a request from the program. Is it stuck, or does it ignore \
+             AWS_LAMBDA_RUNTIME_API or AWS_ENDPOINT_URL?",
             limit.as_secs()
-        ))
+        );
+        Err(report::timed_out(&problem, activity))
+    }
+}
+
+fn exit_message(status: ExitStatus, activity: &str) -> String {
+    let message = format!(
+        "the program {} during {activity}. It has to keep asking the Runtime API for events, even \
+         after a function fails.",
+        describe_exit(status)
+    );
+
+    if activity == "startup" {
+        Kind::StartupExit.of(message)
+    } else {
+        message
     }
 }
 

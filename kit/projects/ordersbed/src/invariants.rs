@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use awssim::Aws;
 use serde_json::{Value, json};
+use test_events::Facts;
 
 use crate::Function;
 use crate::bank::Bank;
@@ -92,10 +93,10 @@ impl Invariants {
         if old.state == "placed" {
             expected.total = new.total;
         }
-        assert!(
-            *new == expected,
-            "{function} left order {id} with the wrong attributes\nexpected: {expected:?}\n     got: {new:?}"
-        );
+        if *new != expected {
+            let problem = format!("{function} left order {id} with the wrong attributes");
+            fail_comparison(&problem, &format!("{expected:?}"), &format!("{new:?}"));
+        }
     }
 
     fn check_stock(&self, stock: &BTreeMap<String, Product>) {
@@ -161,10 +162,10 @@ impl Invariants {
                 continue;
             };
             let expected = json!({"id": id, "items": order.items, "total": order.total, "charge_id": order.charge_id});
-            assert!(
-                receipt.parse::<Value>().is_ok_and(|it| it == expected),
-                "order {id} has the wrong receipt\nexpected: {expected}\n     got: {receipt}"
-            );
+            if !receipt.parse::<Value>().is_ok_and(|it| it == expected) {
+                let problem = format!("order {id} has the wrong receipt");
+                fail_comparison(&problem, &expected.to_string(), &receipt);
+            }
         }
         if let Some(key) = receipts.keys().next() {
             panic!("the bucket has the object {key}, which isn't the receipt of a paid order");
@@ -175,4 +176,11 @@ impl Invariants {
 fn charge_id(bank: &Bank, order: &str) -> Option<String> {
     let charge = bank.charges.iter().find(|charge| charge.order == order)?;
     Some(charge.id.clone())
+}
+
+#[track_caller]
+fn fail_comparison(problem: &str, expected: &str, actual: &str) -> ! {
+    let message = format!("{problem}\nexpected: {expected}\n     got: {actual}");
+    Facts::about(&message).comparison(expected, actual).report();
+    panic!("{message}")
 }

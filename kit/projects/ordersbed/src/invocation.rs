@@ -6,6 +6,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use awssim::http::Request;
 use awssim::{Error, arn};
 use serde_json::{Value, json};
+use test_events::Kind;
 
 use crate::bank::json_response;
 use crate::environment::{Environment, Exchange};
@@ -204,11 +205,13 @@ impl Running<'_> {
     /// Handles a call to AWS or the bank. Returns `None` if the process has to be killed.
     fn call(&mut self, exchange: Exchange) -> Option<()> {
         self.calls += 1;
-        assert!(
-            self.calls <= MOST_CALLS,
-            "{} made more than {MOST_CALLS} calls for one event. Let it fail instead of retrying forever.",
-            self.invocation.function
-        );
+        if self.calls > MOST_CALLS {
+            let message = format!(
+                "{} made more than {MOST_CALLS} calls for one event. Let it fail instead of retrying forever.",
+                self.invocation.function
+            );
+            panic!("{}", Kind::WorkLimit.of(message));
+        }
         if let Some(at) = self.disconnected_at {
             return (self.calls - at < MOST_DISCONNECTED_CALLS).then_some(());
         }

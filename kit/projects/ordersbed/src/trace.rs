@@ -5,6 +5,7 @@ use std::fs;
 
 use serde_json::Value;
 use subprocess::{replay, report};
+use test_events::{Section, SectionKind};
 
 use crate::model::list;
 
@@ -65,21 +66,27 @@ impl Trace {
                 || fault.is_some_and(|at| at.abs_diff(index) <= LINES_AROUND_FAULT)
         };
         let legend = fault.map_or("", |_| " (! marks what the test injected)");
-        let heading = format!("  transcript for this scenario{legend}:\n");
-        report::print("got this far", &heading);
+        let mut lines = vec![format!("  transcript for this scenario{legend}:")];
+        let mut latest_fault = None;
         for (index, entry) in entries.iter().enumerate() {
             if is_shown(index) {
-                println!("  {}", entry.line);
+                if entry.line.starts_with('!') {
+                    latest_fault = Some(lines.len());
+                }
+                lines.push(format!("  {}", entry.line));
             } else if is_shown(index + 1) {
-                println!("  …");
+                lines.push("  …".into());
             }
         }
         if repeats > 0 {
-            println!("  (the last {period} lines repeat {repeats} more times)");
+            lines.push(format!("  (the last {period} lines repeat {repeats} more times)"));
         }
         if let Some(error) = &*self.last_error.borrow() {
-            println!("  (at the end, {})", shorten(error));
+            lines.push(format!("  (at the end, {})", shorten(error)));
         }
+        let transcript = Section::new(SectionKind::Events, "").key_line(latest_fault);
+        report::print("got this far", &transcript.write(&lines));
+
         if fault.is_none() || self.last_error.borrow().is_some() {
             print!("{}", report::log_section("Log:", &log));
         } else {
@@ -91,12 +98,11 @@ impl Trace {
             return;
         };
         if let Some(path) = self.save(&test) {
-            println!("Every request and response: {path}");
+            let record = format!("Every request and response: {path}");
+            print!("{}", SectionKind::Pointer.of(&record));
         }
-        println!(
-            "Replay it with `backlings run {} --test {test}`.",
-            replay::stage()
-        );
+        let command = format!("backlings run {} --test {test}", replay::stage());
+        print!("{}", SectionKind::Pointer.of(&format!("Replay it with `{command}`.")));
     }
 
     fn save(&self, test: &str) -> Option<String> {

@@ -6,9 +6,9 @@ use std::fmt::Display;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
-use subprocess::report::{abbreviate, log_section, section};
+use subprocess::report::{abbreviate, exit_section, log_section, section};
 use subprocess::{
-    Log, PATIENCE, Process, Wait, awaited, describe_exit, has_timed_out, poll_silently,
+    Log, PATIENCE, Process, Wait, awaited, has_timed_out, poll_silently,
     record_timeout,
 };
 
@@ -61,10 +61,7 @@ pub fn fail(expected: &str, actual: impl Display) -> ! {
     for program in &programs {
         program.log.wait_until_idle();
         if let Some(status) = program.process.wait(Duration::ZERO) {
-            print_section(
-                "Process:",
-                format!("{} {}", program.name, describe_exit(status)),
-            );
+            print!("{}", exit_section(&program.name, status));
         } else if programs.len() > 1 {
             print_section("Process:", format!("{} is running", program.name));
         }

@@ -48,7 +48,6 @@ impl fmt::Display for StepError {
             }
             Self::TooLong(_) => "a node wrote a line of more than 1 MiB",
             Self::NotUtf8(_) => "a node wrote a line that isn't UTF-8",
-            // backlings recognizes the wording of these two and stops the run.
             Self::EndlessOutput(_) => {
                 "a node doesn't stop writing to standard output. Is it stuck in a loop?"
             }

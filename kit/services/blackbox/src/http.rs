@@ -4,6 +4,9 @@ use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
+use subprocess::report;
+use test_events::Kind;
+
 use crate::record_received;
 use crate::wire::Timed;
 use crate::wire::http::{MAX_RESPONSE_BYTES, header, read_body, read_response_head};
@@ -57,30 +60,29 @@ impl From<io::Error> for Error {
 impl Error {
     /// Returns the failure message for the request that `subject` describes.
     pub(crate) fn message(&self, subject: &str) -> String {
-        let problem = match self {
-            Self::Refused => "the service refused the connection",
-            Self::Closed => "the service closed the connection",
-            Self::Truncated => "the service closed the connection partway through it",
-            // backlings recognizes this wording and stops the run.
-            Self::TooLarge => "the service sent more than 16 MiB",
-            Self::Malformed(_) => "what the service sent is not valid HTTP",
-            // backlings recognizes this wording and stops the run.
-            Self::TimedOut => {
-                return format!(
-                    "timed out after {} s before the service began to respond. Is the handler \
-                     blocked, or doing something slow? While testing: {subject}",
-                    TIMEOUT.as_secs()
-                );
-            }
-            Self::Stalled => {
-                return format!(
-                    "timed out after {} s in the middle of the response. Is its Content-Length \
-                     missing or wrong? While testing: {subject}",
-                    TIMEOUT.as_secs()
-                );
-            }
+        let no_response = |problem: &str| format!("{subject}: expected a response, but {problem}");
+        let timed_out = |problem: &str| {
+            report::timed_out(&format!("{} s {problem}", TIMEOUT.as_secs()), subject)
         };
-        format!("{subject}: expected a response, but {problem}")
+
+        match self {
+            Self::Refused => no_response("the service refused the connection"),
+            Self::Closed => {
+                Kind::ClosedConnection.of(no_response("the service closed the connection"))
+            }
+            Self::Truncated => Kind::ClosedConnection.of(no_response(
+                "the service closed the connection partway through it",
+            )),
+            Self::TooLarge => report::flood(&no_response("the service sent more than 16 MiB")),
+            Self::Malformed(_) => no_response("what the service sent is not valid HTTP"),
+            Self::TimedOut => timed_out(
+                "before the service began to respond. Is the handler blocked, or doing something \
+                 slow?",
+            ),
+            Self::Stalled => {
+                timed_out("in the middle of the response. Is its Content-Length missing or wrong?")
+            }
+        }
     }
 }
 

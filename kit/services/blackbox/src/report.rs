@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use subprocess::Log;
 use subprocess::replay::test_name;
-use subprocess::report::{log_section, section};
+use subprocess::report::{self, log_section, section, section_with};
 
 use crate::config::Config;
 use crate::http::{Incoming, Outgoing};
@@ -104,14 +104,14 @@ impl Reporter {
     #[track_caller]
     pub(crate) fn fail(&self, exchange: Option<&Arc<Exchange>>, message: &str) -> ! {
         self.printer.print(|| self.details(exchange, false));
-        panic!("{message}")
+        report::fail(message)
     }
 
     /// Fails because the service has crashed, so that the log is the best evidence.
     #[track_caller]
     pub(crate) fn fail_with_log(&self, message: &str) -> ! {
         self.printer.print(|| self.details(None, true));
-        panic!("{message}")
+        report::fail(message)
     }
 
     /// Prints the details after a panic that didn't come from this crate.
@@ -139,7 +139,7 @@ impl Reporter {
                 .response()
                 .is_none_or(|it| it.body.len() <= SHORT_BODY_BYTES);
             details += &section("Request:", &request_lines(&transcript, exchange));
-            details += &section("Response:", &[response_line(exchange)]);
+            details += &response_section(exchange);
             details += &section("Received:", relevant_header(exchange).as_slice());
             details += &compared::describe(&transcript, exchange, is_short);
             details += &exchange_log(&transcript, step, exchange);
@@ -194,6 +194,11 @@ fn request_lines(transcript: &Transcript, exchange: &Arc<Exchange>) -> Vec<Strin
     lines
 }
 
+fn response_section(exchange: &Exchange) -> String {
+    let status = exchange.status().map(i32::from);
+    section_with("Response:", &[response_line(exchange)], |it| it.status(status))
+}
+
 fn response_line(exchange: &Exchange) -> String {
     match exchange.outcome.get() {
         Some(Ok(response)) => {
@@ -234,7 +239,7 @@ fn exchange_log(transcript: &Transcript, step: usize, exchange: &Exchange) -> St
 
 fn crash_log(label: &str, lines: &[String]) -> String {
     if lines.is_empty() {
-        return section(label, &["(the service printed nothing)"]);
+        return section_with(label, &["(the service printed nothing)"], |it| it.placeholder(true));
     }
     log_section(label, lines)
 }

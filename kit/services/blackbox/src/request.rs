@@ -7,6 +7,7 @@ use std::time::Duration;
 use std::{fmt, thread};
 
 use subprocess::describe_exit;
+use test_events::{Facts, Kind};
 
 use crate::http::{self, Incoming, Outgoing};
 use crate::transcript::{Exchange, Step};
@@ -168,6 +169,8 @@ impl<'a> Request<'a> {
                 (NoResponse::Closed, error)
             }
             Err(error @ (http::Error::TimedOut | http::Error::Stalled)) => {
+                let quote = NoResponse::TimedOut.to_string();
+                Facts::about(&quote).kind(Kind::Timeout).report();
                 (NoResponse::TimedOut, error)
             }
             outcome => return Ok(conclude(service, exchange, outcome)),

@@ -8,7 +8,8 @@ use std::time::{Duration, Instant};
 
 use seeded::Rng;
 use socket2::{Domain, SockRef, Socket, Type};
-use subprocess::{Wait, record_timeout};
+use subprocess::{Wait, record_timeout, report};
+use test_events::Kind;
 
 use crate::patience::{patience, wait_for};
 use crate::receive::Inbox;
@@ -191,7 +192,7 @@ impl Client {
     #[track_caller]
     pub fn fail_with(&self, message: &str, details: &[(&str, String)]) -> ! {
         self.recorder.report(Some(self.index), details);
-        panic!("{message}")
+        report::fail(message)
     }
 
     /// Returns how many bytes and lines the server has logged.
@@ -226,9 +227,8 @@ impl Client {
             record_timeout();
             self.record_hang();
             let name = &self.name;
-            self.fail(&format!(
-                "{name} timed out sending, because the server stopped reading"
-            ));
+            let message = format!("{name} timed out sending, because the server stopped reading");
+            self.fail(&Kind::Timeout.of(message));
         }
     }
 

@@ -4,7 +4,8 @@ use std::io::{BufRead, Read};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
-use subprocess::{PATIENCE, Wait, record_received, record_timeout};
+use subprocess::{PATIENCE, Wait, record_received, record_timeout, report};
+use test_events::Kind;
 
 use crate::bytes::show_evidence;
 use crate::client::is_temporary;
@@ -31,9 +32,11 @@ const SLOW_PARSE: Duration = Duration::from_millis(10);
 const LOG_FLOOD_BYTES: u64 = 256 * 1024;
 const LOG_FLOOD_LINES: usize = 2_000;
 
-// backlings recognizes the wording of these two and stops the run.
 const ENDLESS_RESPONSE: &str = "the server doesn't stop sending";
 const ENDLESS_LOG: &str = "the server doesn't stop writing to its log. Is it stuck in a loop?";
+
+/// Takes the place of the bytes in a report if there are none.
+pub(crate) const NOTHING_RECEIVED: &str = "nothing";
 
 /// Describes what a read is waiting for, if the test doesn't.
 const RESPONSE: &str = "a response";
@@ -416,7 +419,7 @@ impl Client {
 
     fn show_unread(&self, skipped: usize) -> String {
         let text = match &self.unread()[skipped..] {
-            [] => "nothing".into(),
+            [] => NOTHING_RECEIVED.into(),
             bytes => show_evidence(bytes),
         };
         let end = if self.inbox.has_ended {
@@ -438,18 +441,19 @@ impl Client {
             self.record_hang();
         }
 
-        let outcome = match error {
-            ReadError::Closed => "the server closed the connection",
-            ReadError::Invalid(problem) => problem,
+        let describe = |outcome: &str| format!("{} expected {what}, but {outcome}", self.name());
+        let message = match error {
+            ReadError::Closed => {
+                Kind::ClosedConnection.of(describe("the server closed the connection"))
+            }
+            ReadError::Invalid(problem) if is_looping => report::flood(&describe(problem)),
+            ReadError::Invalid(problem) => describe(problem),
             ReadError::TimedOut => {
                 record_timeout();
-                "timed out"
+                Kind::Timeout.of(describe("timed out"))
             }
         };
-        self.fail_with(
-            &format!("{} expected {what}, but {outcome}", self.name()),
-            details,
-        )
+        self.fail_with(&message, details)
     }
 }
 

@@ -7,6 +7,7 @@ use std::fs;
 use std::time::{Duration, Instant};
 
 use subprocess::replay::{self, quote, stage};
+use test_events::SectionKind;
 
 use crate::bytes::{escape, printf_format};
 use crate::launch::Setting;
@@ -52,7 +53,7 @@ pub(crate) fn instructions(
         None => "To start the server:",
     };
     let lines = commands.iter().chain(&client).map(|it| format!("  {it}\n"));
-    format!("{heading}\n{}", lines.collect::<String>())
+    SectionKind::Reproduction.of(&format!("{heading}\n{}", lines.collect::<String>()))
 }
 
 /// Returns each server's port in the test, and in the commands that reproduce the failure.

@@ -1,11 +1,12 @@
 //! Describes a failure: the last exchanges, the server's state and log, and how to reproduce it.
 
+use std::collections::BTreeSet;
 use std::process::ExitStatus;
 use std::time::Duration;
 
-use subprocess::describe_exit;
-use subprocess::report::{log_section, section};
+use subprocess::report::{exit_section, log_section, section, section_with};
 
+use crate::receive::NOTHING_RECEIVED;
 use crate::transcript::{Action, Event, ServerRecord, Transcript};
 use crate::{replay, show};
 
@@ -20,9 +21,13 @@ pub(crate) fn text(
     client: Option<usize>,
     details: &[(&str, String)],
 ) -> String {
-    let mut text = section("Traffic:", &last_events(transcript, client));
-    for (label, detail) in details {
-        text += &section(label, &detail.lines().collect::<Vec<_>>());
+    let mut text = traffic(transcript, client);
+    // A row without a label continues the one above it.
+    for rows in details.chunk_by(|_, (label, _)| label.is_empty()) {
+        let (label, first) = &rows[0];
+        let lines = Vec::from_iter(rows.iter().flat_map(|(_, detail)| detail.lines()));
+        let is_placeholder = *label == "Received:" && first.starts_with(NOTHING_RECEIVED);
+        text += &section_with(label, &lines, |it| it.placeholder(is_placeholder));
     }
     let failed = client.map(|client| transcript.clients[client].server);
     let mut has_exited = false;
@@ -56,8 +61,28 @@ pub(crate) fn text(
     text + &replay::instructions(test, transcript, client, details)
 }
 
-/// Returns the last events, and always the last thing that the failed client sent.
-fn last_events(transcript: &Transcript, client: Option<usize>) -> Vec<String> {
+fn traffic(transcript: &Transcript, client: Option<usize>) -> String {
+    let mut lines = Vec::new();
+    let mut clients = BTreeSet::new();
+    let mut last_sent = None;
+    for run in last_runs(transcript, client) {
+        if let [Event::Client(client, action), ..] = run {
+            clients.insert(client);
+            if matches!(action, Action::Send(..) | Action::Flood(_)) {
+                last_sent = Some(lines.len());
+            }
+        }
+        lines.push(describe_run(transcript, run));
+    }
+
+    section_with("Traffic:", &lines, |section| {
+        section.clients(clients.len()).key_line(last_sent)
+    })
+}
+
+/// Returns the last runs of events, and always the last thing that the failed client sent. An empty run
+/// stands for those that are left out.
+fn last_runs(transcript: &Transcript, client: Option<usize>) -> Vec<&[Event]> {
     // Clients that go out of scope before an assertion would otherwise fill the report.
     let is_close = |event: &&Event| matches!(event, Event::Client(_, Action::Close));
     let closes = transcript.events.iter().rev().take_while(is_close).count();
@@ -76,17 +101,19 @@ fn last_events(transcript: &Transcript, client: Option<usize>) -> Vec<String> {
     let start = runs.len().saturating_sub(MAX_EVENTS);
     let is_own_send = |run: &&[Event]| matches!(run, [Event::Client(it, Action::Send(..))] if Some(*it) == client);
     let own_send = runs.iter().rposition(is_own_send).filter(|it| *it < start);
-    let mut rows = Vec::new();
-    rows.extend(own_send.map(|index| describe_run(transcript, runs[index])));
+    let mut kept = Vec::from_iter(own_send.map(|index| runs[index]));
     if start > own_send.map_or(0, |index| index + 1) {
-        rows.push("…".into());
+        kept.push(&[]);
     }
-    rows.extend(runs[start..].iter().map(|it| describe_run(transcript, it)));
-    rows
+    kept.extend(&runs[start..]);
+    kept
 }
 
 /// Describes a single event, or consecutive reads by one client.
 fn describe_run(transcript: &Transcript, run: &[Event]) -> String {
+    if run.is_empty() {
+        return "…".into();
+    }
     let [
         earlier @ ..,
         Event::Client(client, Action::Receive(_, last)),
@@ -151,10 +178,7 @@ fn describe_server(
 ) -> String {
     let mut text = String::new();
     if let Some(status) = exit {
-        text += &section(
-            "Process:",
-            &[format!("{} {}", server.name, describe_exit(status))],
-        );
+        text += &exit_section(&server.name, status);
     } else if !is_suspect {
         return text;
     }

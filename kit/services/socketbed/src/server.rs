@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
-use subprocess::{Pool, Process, Signal};
+use subprocess::{Pool, Process, Signal, report};
 
 use crate::transcript::{Event, Recorder};
 use crate::{Client, Launch};
@@ -213,7 +213,7 @@ impl Server {
     #[track_caller]
     pub fn fail(&self, message: &str) -> ! {
         self.recorder.report(None, &[]);
-        panic!("{message}")
+        report::fail(message)
     }
 }
 

@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use test_events::Wait;
+use test_events::{Kind, Wait};
 
 use crate::inspection::{Inspector, StacksFile};
 use crate::log::Log;
@@ -296,10 +296,11 @@ fn freeze(root: u32) -> Vec<u32> {
     known
 }
 
-/// Describes an exit, for example as "exited with status 1".
+/// Describes an exit, for example as "exited with status 1", and reports it for any failure that says so.
 pub fn describe_exit(status: ExitStatus) -> String {
     match status.code() {
-        Some(code) => format!("exited with status {code}"),
+        Some(0) => Kind::Exit.of("exited with status 0".into()),
+        Some(code) => Kind::Crash.of(Kind::Exit.of(format!("exited with status {code}"))),
         None => format!("was killed by {status}")
             .replace("signal:", "signal")
             .replace(" (core dumped)", ""),

@@ -5,8 +5,10 @@ use std::net::SocketAddr;
 use std::process::ExitStatus;
 use std::time::{Duration, Instant};
 
-use crate::poll_silently;
+use test_events::Kind;
+
 use crate::process::{Process, describe_exit};
+use crate::{poll_silently, report};
 
 /// The longest that a service may take to start. A busy machine can make a start many times slower.
 pub const STARTUP_LIMIT: Duration = Duration::from_secs(60);
@@ -255,45 +257,60 @@ impl<E> NotReady<E> {
     pub fn message(&self, phase: &str, describe: impl FnOnce(&E) -> String) -> String {
         match self {
             Self::CannotRun(message) => message.clone(),
-            Self::Exited(status) if status.success() => format!(
-                "the service exited with status 0 during {phase}. A server has to keep running and \
-                 listen on the port in the PORT environment variable."
-            ),
-            Self::Exited(status) => {
-                format!("the service {} during {phase}", describe_exit(*status))
-            }
-            Self::WrongPort(port) => format!(
+            Self::Exited(status) => exit_message(*status, phase),
+            Self::WrongPort(port) => Kind::WrongPort.of(format!(
                 "the service listens on port {port}, but it has to listen on the port in the PORT \
                  environment variable"
-            ),
+            )),
             Self::WrongHost(address) => format!(
                 "the service listens on {}, but it has to listen on the address in the HOST \
                  environment variable",
                 address.ip()
             ),
             Self::NoResponse(error) => describe(error),
-            // backlings recognizes this wording and stops the run.
-            Self::EndlessOutput => format!(
+            Self::EndlessOutput => report::flood(&format!(
                 "the service doesn't stop writing to its log during {phase}, and never becomes \
                  ready. Is it stuck in a loop?"
-            ),
-            Self::Idle => format!(
-                "timed out after {} s in which the service was idle and didn't accept connections. \
-                 Is it waiting for something before it starts its server? While testing: {phase}",
-                IDLE_LIMIT.as_secs()
-            ),
-            Self::TooSlow => format!(
-                "timed out after {} s, or {} s of CPU time, with the service still busy starting. \
-                 Is the machine overloaded, or does the service do too much before it's ready? \
-                 While testing: {phase}",
-                STARTUP_LIMIT.as_secs(),
-                CPU_LIMIT.as_secs()
-            ),
-            Self::Unreachable(limit) => format!(
-                "timed out after {} s without a connection. Is the service still starting, or \
-                 does it listen on a port other than PORT? While testing: {phase}",
-                limit.as_secs()
-            ),
+            )),
+            Self::Idle => {
+                let problem = format!(
+                    "{} s in which the service was idle and didn't accept connections. Is it \
+                     waiting for something before it starts its server?",
+                    IDLE_LIMIT.as_secs()
+                );
+                report::timed_out(&problem, phase)
+            }
+            Self::TooSlow => {
+                let problem = format!(
+                    "{} s, or {} s of CPU time, with the service still busy starting. Is the \
+                     machine overloaded, or does the service do too much before it's ready?",
+                    STARTUP_LIMIT.as_secs(),
+                    CPU_LIMIT.as_secs()
+                );
+                Kind::CpuLimit.of(report::timed_out(&problem, phase))
+            }
+            Self::Unreachable(limit) => {
+                let problem = format!(
+                    "{} s without a connection. Is the service still starting, or does it listen \
+                     on a port other than PORT?",
+                    limit.as_secs()
+                );
+                report::timed_out(&problem, phase)
+            }
         }
+    }
+}
+
+fn exit_message(status: ExitStatus, phase: &str) -> String {
+    let mut message = format!("the service {} during {phase}", describe_exit(status));
+    if status.success() {
+        message += ". A server has to keep running and listen on the port in the PORT environment \
+                    variable.";
+    }
+
+    if phase == "startup" {
+        Kind::StartupExit.of(message)
+    } else {
+        message
     }
 }

@@ -1,12 +1,15 @@
-//! Writes the labeled sections of a failure's report.
+//! Writes a failure's message and the labeled sections of its report, and tells backlings about them.
 //!
 //! Nothing is wrapped or interpreted here, because backlings finds the error in a log and fits the
 //! report to the screen.
 
+use std::process::ExitStatus;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-const LABEL_WIDTH: usize = 10;
+use test_events::{Facts, Kind, LABEL_WIDTH, Section, SectionKind};
+
+use crate::describe_exit;
 
 /// A line may have a whole stack trace in a JSON string.
 const MAX_LINE_BYTES: usize = 16 * 1024;
@@ -14,14 +17,72 @@ const MAX_SECTION_BYTES: usize = 96 * 1024;
 const MAX_LOG_LINES: usize = 400;
 
 /// Puts `label` in front of the first line, and indents the others. A huge line or section loses its
-/// middle.
+/// middle. The label also decides what backlings takes the section for, if it's printed unchanged.
 pub fn section(label: &str, lines: &[impl AsRef<str>]) -> String {
-    limited_section(label, lines, usize::MAX)
+    section_with(label, lines, |section| section)
+}
+
+/// Like [`section`], with the details that `describe` adds.
+pub fn section_with(
+    label: &str,
+    lines: &[impl AsRef<str>],
+    describe: impl FnOnce(Section<'_>) -> Section<'_>,
+) -> String {
+    describe(Section::new(kind_of(label), label)).write(&both_ends(lines, usize::MAX))
 }
 
 /// Like [`section`], for a program's output, of which a few hundred lines are kept.
 pub fn log_section(label: &str, lines: &[impl AsRef<str>]) -> String {
-    limited_section(label, lines, MAX_LOG_LINES)
+    Section::new(kind_of(label), label).write(&both_ends(lines, MAX_LOG_LINES))
+}
+
+/// Returns the section that says how the program called `name` has ended.
+pub fn exit_section(name: &str, status: ExitStatus) -> String {
+    let line = format!("{name} {}", describe_exit(status));
+    section_with("Process:", &[line], |it| it.status(status.code()))
+}
+
+fn kind_of(label: &str) -> SectionKind {
+    match label {
+        "Request:" => SectionKind::Request,
+        "Response:" => SectionKind::Response,
+        "Traffic:" => SectionKind::Traffic,
+        "Calls:" | "Events:" => SectionKind::Events,
+        "Claims:" | "Compared:" | "Differs:" | "Value:" => SectionKind::Finding,
+        "Expected:" => SectionKind::Expected,
+        "Actual:" | "Received:" => SectionKind::Actual,
+        "Process:" => SectionKind::Process,
+        "Log:" | "Log tail:" => SectionKind::Log,
+        "Stacks:" => SectionKind::Stacks,
+        "Config:" | "Head:" | "In .env:" | "Note:" | "Output:" => SectionKind::Aside,
+        _ => SectionKind::Other,
+    }
+}
+
+/// Fails the test. A stage's tests word many messages themselves, and one that says "expected status "
+/// is reported as a wrong status.
+#[track_caller]
+pub fn fail(message: &str) -> ! {
+    if message.contains("expected status ") {
+        Facts::about(message).kind(Kind::WrongStatus).report();
+    }
+    panic!("{message}")
+}
+
+/// Returns the message for a program that hasn't done anything in time, and ends the run, because the
+/// other tests would only wait too. `problem` ends with a question, and `input` says what was tested.
+pub fn timed_out(problem: &str, input: &str) -> String {
+    let message = format!("timed out after {problem} While testing: {input}");
+    let facts = Facts::about(&message).kind(Kind::Timeout);
+    facts.input(input).ends_run().report();
+    message
+}
+
+/// Returns the `message` about a program that floods the test, and ends the run, because the program
+/// would flood the other tests too.
+pub fn flood(message: &str) -> String {
+    Facts::about(message).ends_run().report();
+    message.into()
 }
 
 /// Prints a part of the report, before or after the test's panic. In the latter case, `heading`
@@ -78,7 +139,7 @@ pub fn abbreviate(text: &str, max_bytes: usize) -> String {
 }
 
 /// Keeps both ends, because Go prints an error before its stack trace, and Python after it.
-fn limited_section(mut label: &str, lines: &[impl AsRef<str>], max_lines: usize) -> String {
+fn both_ends(lines: &[impl AsRef<str>], max_lines: usize) -> Vec<String> {
     let mut kept = half_section(lines.iter().take(max_lines / 2));
     let rest = &lines[kept.len()..];
     let tail = half_section(rest.iter().rev().take(max_lines / 2));
@@ -86,13 +147,7 @@ fn limited_section(mut label: &str, lines: &[impl AsRef<str>], max_lines: usize)
         kept.push(format!("… ({} lines omitted)", rest.len() - tail.len()));
     }
     kept.extend(tail.into_iter().rev());
-
-    let mut text = String::new();
-    for line in kept {
-        text += &format!("{label:LABEL_WIDTH$}{line}\n");
-        label = "";
-    }
-    text
+    kept
 }
 
 /// Returns as many of the first lines as fit in half a section, without control characters.

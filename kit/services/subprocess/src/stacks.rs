@@ -27,12 +27,13 @@ impl Process {
     pub fn stacks_from(&self, mut read: impl FnMut() -> String) -> String {
         // Only the `Process` can tell a running program from one that has exited but isn't reaped yet.
         let activity = inspection::activity(self.pid()).filter(|_| self.cpu_time().is_some());
+        let Some(activity) = activity else {
+            return String::new();
+        };
 
-        // backlings recognizes this wording.
         let state = match activity {
-            Some(Activity::Busy) => "The program is using the CPU.",
-            Some(Activity::Idle) => "The program is idle.",
-            None => return String::new(),
+            Activity::Busy => "The program is using the CPU.",
+            Activity::Idle => "The program is idle.",
         };
 
         self.inspector.remove_stacks_file();
@@ -43,7 +44,8 @@ impl Process {
         if signal::request_stacks(&ProcessTree::of(self.pid()).pids()) {
             text += &self.read_dump(read);
         }
-        report::section("Stacks:", &Vec::from_iter(text.lines()))
+        let lines = Vec::from_iter(text.lines());
+        report::section_with("Stacks:", &lines, |it| it.activity(activity))
     }
 
     fn read_dump(&self, mut read: impl FnMut() -> String) -> String {

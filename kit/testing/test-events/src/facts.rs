@@ -6,14 +6,14 @@ use crate::file;
 use crate::json::Object;
 
 /// How many bytes of a message identify it.
-const MAX_QUOTE: usize = 2000;
+pub(crate) const MAX_QUOTE: usize = 2000;
 
 /// Why a test failed. `docs/reference/events.md` says what backlings does with each kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A status code or an exit status is wrong.
     WrongStatus,
-    /// The learner's code panicked.
+    /// The learner's code panicked or exited with an error.
     Crash,
     /// The code used up its CPU time.
     CpuLimit,

@@ -32,6 +32,14 @@ impl Object {
         }
     }
 
+    /// Leaves out the key if there is no value.
+    pub(crate) fn optional_literal(self, key: &str, value: Option<impl Display>) -> Self {
+        match value {
+            Some(value) => self.literal(key, value),
+            None => self,
+        }
+    }
+
     pub(crate) fn finish(self) -> String {
         self.0 + "}"
     }

@@ -64,7 +64,7 @@ impl Event {
 }
 
 impl Activity {
-    fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Busy => "busy",
             Self::Idle => "idle",

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 use serde::Deserialize;
 
 use super::is_named_after;
+use super::sections::ReportedSections;
 use crate::{Facts, Failure, FailureKind, Location};
 
 /// How many of each thread's latest events are kept. A test that shrinks its input fails many times.
@@ -54,17 +55,21 @@ fn replace<T: Clone>(fact: &mut Option<T>, reported: Option<&T>) {
     }
 }
 
-/// The `failure` events of one or more runs, by thread, oldest first.
+/// What the kit has reported about the failures of one or more runs.
 #[derive(Default)]
-pub(crate) struct ReportedFailures(BTreeMap<String, VecDeque<FailureEvent>>);
+pub(crate) struct ReportedFailures {
+    /// The `failure` events of each thread, oldest first.
+    threads: BTreeMap<String, VecDeque<FailureEvent>>,
+    pub(super) sections: ReportedSections,
+}
 
 impl ReportedFailures {
     pub(super) fn push(&mut self, event: FailureEvent) {
-        if self.0.len() == MAX_THREADS && !self.0.contains_key(&event.test) {
+        if self.threads.len() == MAX_THREADS && !self.threads.contains_key(&event.test) {
             return;
         }
 
-        let events = self.0.entry(event.test.clone()).or_default();
+        let events = self.threads.entry(event.test.clone()).or_default();
         if events.len() == MAX_PER_THREAD {
             events.pop_front();
         }
@@ -72,15 +77,16 @@ impl ReportedFailures {
     }
 
     pub(super) fn extend(&mut self, other: Self) {
-        for event in other.0.into_values().flatten() {
+        for event in other.threads.into_values().flatten() {
             self.push(event);
         }
+        self.sections.extend(other.sections);
     }
 
     /// Adds the facts to the failure of the test that its harness calls `test`. If events disagree, the
     /// test's own latest one wins.
     pub(crate) fn describe(&self, test: &str, mut failure: Failure) -> Failure {
-        let mut events = Vec::from_iter(self.0.values().flatten());
+        let mut events = Vec::from_iter(self.threads.values().flatten());
         events.sort_by_key(|event| is_named_after(&event.test, test));
 
         for event in events {
@@ -88,6 +94,7 @@ impl ReportedFailures {
                 event.add_to(&mut failure.facts);
             }
         }
+        failure.facts.sections = self.sections.find(&failure.details);
         failure
     }
 }

@@ -3,6 +3,7 @@
 //! The learner's code can write to that file too, so everything that is kept of it has a limit.
 
 mod failures;
+mod sections;
 #[cfg(test)]
 mod tests;
 mod waits;
@@ -21,6 +22,7 @@ use crate::line_buffer::LineBuffer;
 use crate::{EnvironmentError, set_env};
 use failures::FailureEvent;
 pub(crate) use failures::ReportedFailures;
+use sections::SectionEvent;
 use waits::{WaitEvent, Waits};
 
 /// The environment variable with the file's path.
@@ -35,6 +37,7 @@ const MAX_BYTES: u64 = 16 << 20;
 #[serde(tag = "event", rename_all = "snake_case")]
 enum Event {
     Failure(FailureEvent),
+    Section(SectionEvent),
     Note { text: String },
     Running { command: String },
     ProgramKilled { name: String },
@@ -118,6 +121,7 @@ impl KitEvents {
     fn apply(&mut self, event: Event) {
         match event {
             Event::Failure(failure) => self.report.failures.push(failure),
+            Event::Section(section) => self.report.failures.sections.push(section),
             Event::Note { text } => _ = self.report.notes.insert(text),
             Event::Running { command } => {
                 let command = command.replace(char::is_control, "");

@@ -3,7 +3,7 @@ use std::io::Write as _;
 use std::time::Duration;
 
 use super::*;
-use crate::{CpuUse, Facts, Failure, FailureKind, Location, Wait};
+use crate::{CpuUse, Facts, Failure, FailureKind, Location, Section, SectionKind, Wait};
 
 const EXAMPLES: &str = include_str!("../../../../../kit/testing/test-events/examples.jsonl");
 
@@ -24,6 +24,14 @@ fn facts(events: &KitEvents, test: &str, message: &str) -> Facts {
         ..Failure::default()
     };
     *events.report.failures.describe(test, failure).facts
+}
+
+fn sections(events: &KitEvents, details: &str) -> Vec<Section> {
+    let failure = Failure {
+        details: details.into(),
+        ..Failure::default()
+    };
+    events.report.failures.describe("any", failure).sections()
 }
 
 fn waits(events: &KitEvents) -> Vec<Wait> {
@@ -62,6 +70,48 @@ fn the_kits_examples_are_understood() {
     assert_eq!(events.take_command().as_deref(), Some("terraform plan"));
     let outage = events.check_outage().unwrap_err();
     assert!(outage.what.contains("Prometheus stopped"), "{outage}");
+}
+
+#[test]
+fn a_section_counts_where_its_text_occurs() {
+    let mut events = no_events();
+    append(&mut events, EXAMPLES);
+    let details = "\
+The test's own line
+Traffic:  ann connects
+          ann sends \"hi\"
+Received: nothing
+  Diagram: timeline.html
+Stacks:   The program is using the CPU.";
+
+    let sections = sections(&events, details);
+
+    let [own, traffic, actual, indented, stacks] = &sections[..] else {
+        panic!("{sections:?}");
+    };
+    assert!(own.is(SectionKind::Other) && indented.is(SectionKind::Other));
+    assert_eq!(traffic.label, "Traffic:  ");
+    assert_eq!(traffic.lines, ["ann connects", "ann sends \"hi\""]);
+    assert_eq!(traffic.facts.key_line, Some(1));
+    assert!(actual.is(SectionKind::Actual) && actual.facts.placeholder);
+    assert_eq!(stacks.facts.program, Some(CpuUse::Busy));
+}
+
+#[test]
+fn logs_with_the_same_start_each_keep_their_length() {
+    let mut events = no_events();
+    for lines in [1, 3, 2] {
+        let event = serde_json::json!({
+            "event": "section", "kind": "log", "quote": "Log: a", "lines": lines, "margin": 5,
+        });
+        append(&mut events, &format!("{event}\n"));
+    }
+
+    for (log, lines) in [("a", 1), ("a\n     b", 2), ("a\n     \n     Log: a", 3)] {
+        let sections = sections(&events, &format!("Log: {log}\nthe end"));
+        let lengths = Vec::from_iter(sections.iter().map(|it| it.lines.len()));
+        assert_eq!(lengths, [lines, 1]);
+    }
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Tests that evidence is whole or marked as cut, and that the decisive piece is kept longest.
 
+use backlings_judge::{Section, SectionKind};
+
 use super::panel::{panel, stage_failure};
 use super::*;
 
@@ -15,10 +17,17 @@ expected:   | name | total |
 got:        | name | total |
             | Ann  | 9500  |";
 
-const REPLAY: &str = "\
+fn replay() -> Section {
+    let text = "\
 Export REPLICA_A as the URL of replica A.
 To reproduce, run `backlings serve conduit_cache` and then:
 bash .backlings/replay/a_test.sh";
+    Section::new(SectionKind::Reproduction, "", text)
+}
+
+fn request(text: &str) -> Section {
+    Section::new(SectionKind::Request, "Request: ", text)
+}
 
 fn table(label: &str, values: impl IntoIterator<Item = usize>) -> String {
     let rows = values
@@ -27,9 +36,12 @@ fn table(label: &str, values: impl IntoIterator<Item = usize>) -> String {
     format!("{label:12}| id   |{}", String::from_iter(rows))
 }
 
-fn numbered(label: &str, text: &str, last: usize) -> String {
-    let lines = Vec::from_iter((1..=last).map(|number| format!("{text} {number:02}")));
-    format!("{label:10}{}", lines.join("\n          "))
+fn numbered(text: &str, last: usize) -> String {
+    Vec::from_iter((1..=last).map(|number| format!("{text} {number:02}"))).join("\n")
+}
+
+fn events(label: &str, last: usize) -> Section {
+    Section::new(SectionKind::Events, label, &numbered("event", last))
 }
 
 fn warning(title: &str) -> Diagnostic {
@@ -52,7 +64,7 @@ fn assert_shows(shown: &str, expected: &[&str]) {
 
 #[test]
 fn an_input_table_is_whole_or_absent() {
-    let verdict = stage_failure(WRONG_TOTAL, "");
+    let verdict = stage_failure(WRONG_TOTAL, &[]);
     for height in 1..16 {
         let shown = plain(&verdict, viewport(89, height));
         for rows in [
@@ -68,7 +80,7 @@ fn an_input_table_is_whole_or_absent() {
 
 #[test]
 fn the_largest_input_table_is_kept_and_the_gap_is_marked() {
-    let shown = plain(&stage_failure(WRONG_TOTAL, ""), viewport(89, 9));
+    let shown = plain(&stage_failure(WRONG_TOTAL, &[]), viewport(89, 9));
     assert_shows(&shown, &["database: …", "| 2000  |", "| 11500 |"]);
 }
 
@@ -76,7 +88,7 @@ fn the_largest_input_table_is_kept_and_the_gap_is_marked() {
 fn a_result_keeps_its_heading_and_its_difference_and_counts_the_other_rows() {
     let expected = table("expected:", 1..=10);
     let actual = table("got:", [1, 2, 3, 4, 5, 666, 7, 8, 9, 10]);
-    let verdict = stage_failure(&format!("a_test is wrong:\n{expected}\n{actual}"), "");
+    let verdict = stage_failure(&format!("a_test is wrong:\n{expected}\n{actual}"), &[]);
     assert_shows(&panel(&verdict), &["| 6    |", "| 666  |"]);
 
     for height in 10..26 {
@@ -94,25 +106,23 @@ fn a_result_keeps_its_heading_and_its_difference_and_counts_the_other_rows() {
 #[test]
 fn a_gap_after_a_full_row_is_marked_on_the_next_one() {
     let lines = Vec::from_iter((0..30).map(|number| format!("{number:085}")));
-    let shown = panel(&stage_failure(&lines.join("\n"), ""));
+    let shown = panel(&stage_failure(&lines.join("\n"), &[]));
     assert_eq!(shown.matches("\n  … 0").count(), 1, "{shown}");
 }
 
 #[test]
 fn a_value_that_is_cut_after_a_full_row_ends_with_the_mark() {
-    let details = format!("Request:  POST /a\n          {}", "x".repeat(900));
+    let details = [request(&format!("POST /a\n{}", "x".repeat(900)))];
     let shown = plain(&stage_failure("it failed", &details), viewport(89, 5));
     assert!(shown.ends_with("x…"), "{shown}");
 }
 
 #[test]
 fn the_end_of_a_call_log_or_a_timeline_comes_before_seeds_and_paths() {
-    for events in [
-        numbered("Calls:", "event", 12),
-        numbered("Events:", "event", 12),
-        format!("Timeline of a comment:\n{}", numbered("", "event", 12)),
-    ] {
-        let details = format!("{events}\nDiagram for a browser: timeline.html");
+    let list = format!("Timeline of a comment:\n{}", numbered("  event", 12));
+    let diagram = Section::new(SectionKind::Pointer, "", "Diagram: timeline.html");
+    for events in [events("Calls: ", 12), Section::new(SectionKind::Other, "", &list)] {
+        let details = [events, diagram.clone()];
         let verdict = stage_failure("it failed\nthis was case 1 of 1: rerun it", &details);
 
         let shown = plain(&verdict, viewport(89, 10));
@@ -127,34 +137,44 @@ fn the_end_of_a_call_log_or_a_timeline_comes_before_seeds_and_paths() {
 
 #[test]
 fn a_stuck_cluster_shows_the_node_and_the_rejection_before_its_events() {
-    let details = format!(
-        " 31000 ms  c0#9 succeeded, but wasn't listed in `applied` by n4, n5\n\
-         Nodes:    n4, n5: follower in term 2, has applied index 1\n          \
-         n1: leader in term 2, has applied index 30\n          \
-         n2, n3: follower in term 2, has applied index 30\n\
-         Sent:     n1 to n4: {{\"entries\":[],\"prev_index\":30}}\n\
-         Reply:    n4 to n1: {{\"success\":false}} (n4.1:612)\n{}",
-        numbered("Events:", "event", 8)
-    );
+    let problem = " 31000 ms  c0#9 succeeded, but wasn't listed in `applied` by n4, n5";
+    let nodes = "n4, n5: follower in term 2, has applied index 1
+n1: leader in term 2, has applied index 30
+n2, n3: follower in term 2, has applied index 30";
+    let other = |label, text| Section::new(SectionKind::Other, label, text);
+    let details = [
+        other("", problem),
+        other("Nodes: ", nodes),
+        other("Sent: ", r#"n1 to n4: {"entries":[],"prev_index":30}"#),
+        other("Reply: ", r#"n4 to n1: {"success":false} (n4.1:612)"#),
+        events("Events: ", 8),
+    ];
     let shown = plain(&stage_failure("no catch-up", &details), viewport(89, 9));
     assert_shows(&shown, &["n4, n5: follower", "prev_index", "false"]);
 }
 
 #[test]
 fn an_injected_fault_stays_with_the_end_of_a_transcript() {
-    let events = numbered("", "call", 20).replace("call 03", "! the response is lost");
-    let details = format!("  transcript for this scenario:\n{events}\nReplay it with `this`.");
+    let calls = numbered("  call", 20).replace("call 03", "! the response is lost");
+    let mut transcript = Section::new(SectionKind::Events, "", &format!("  transcript:\n{calls}"));
+    transcript.facts.key_line = Some(3);
+    let details = [transcript, Section::new(SectionKind::Pointer, "", "Replay it.")];
     let shown = panel(&stage_failure("an order was charged twice", &details));
     assert_shows(&shown, &["! the response is lost", "call 20"]);
 }
 
 #[test]
 fn the_field_that_differs_comes_before_the_raw_response() {
-    let body = "x".repeat(500);
-    let details = format!(
-        "With an empty cache: 200 {body}\nRequest:  GET /a\nResponse: 200 {body}\n\
-         Differs:  body is \"Old\"\n          body is \"New\" with an empty cache\n{REPLAY}"
-    );
+    let response = format!("200 {}", "x".repeat(500));
+    let other_response = format!("With an empty cache: {response}");
+    let difference = "body is \"Old\"\nbody is \"New\" with an empty cache";
+    let details = [
+        Section::new(SectionKind::Other, "", &other_response),
+        request("GET /a"),
+        Section::new(SectionKind::Response, "Response: ", &response),
+        Section::new(SectionKind::Finding, "Differs: ", difference),
+        replay(),
+    ];
     let verdict = stage_failure("GET /a: the response is stale", &details);
 
     let shown = plain(&verdict, viewport(89, 6));
@@ -163,12 +183,10 @@ fn the_field_that_differs_comes_before_the_raw_response() {
 
 #[test]
 fn a_logged_warning_comes_before_routine_lines_and_the_replay() {
-    let requests = numbered("", "10:15:02 INFO request", 9);
+    let requests = numbered("10:15:02 INFO request", 9);
     let log = |startup: &str, later: &str| {
-        let details = format!(
-            "Log tail: {startup}\n          listening on 127.0.0.1:8080\n          {later}\n\
-             {requests}\n{REPLAY}"
-        );
+        let log = format!("{startup}\nlistening on 127.0.0.1:8080\n{later}\n{requests}");
+        let details = [Section::new(SectionKind::Log, "Log tail: ", &log), replay()];
         plain(&stage_failure("not cached", &details), viewport(89, 6))
     };
 
@@ -182,7 +200,7 @@ fn a_logged_warning_comes_before_routine_lines_and_the_replay() {
 
 #[test]
 fn the_replay_commands_never_appear_without_their_preface() {
-    let verdict = stage_failure("not cached", &format!("Request:  GET /a\n{REPLAY}"));
+    let verdict = stage_failure("not cached", &[request("GET /a"), replay()]);
     for height in 1..12 {
         let shown = plain(&verdict, viewport(89, height));
         assert_eq!(shown.contains("Export"), shown.contains("bash"), "{shown}");
@@ -191,7 +209,7 @@ fn the_replay_commands_never_appear_without_their_preface() {
 
 #[test]
 fn only_a_warning_that_suggests_a_bug_competes_with_a_failure() {
-    let mut verdict = stage_failure("no response", &numbered("Calls:", "event", 14));
+    let mut verdict = stage_failure("no response", &[events("Calls: ", 14)]);
     verdict.diagnostics = vec![
         warning("unused import: `Arc`"),
         warning("unused variable: `connection`"),

@@ -1,6 +1,6 @@
 //! Tests for what gets the twelve rows that an editor's panel leaves to a verdict.
 
-use backlings_judge::{Frame, Trace, TraceKind};
+use backlings_judge::{FailureKind, Frame, Section, SectionKind, Trace, TraceKind};
 
 use super::*;
 
@@ -22,32 +22,38 @@ fn compiler_error(location: &str, rendered: &str) -> Verdict {
     verdict
 }
 
-pub(super) fn stage_failure(message: &str, details: &str) -> Verdict {
+pub(super) fn stage_failure(message: &str, sections: &[Section]) -> Verdict {
     let mut verdict = verdict(VerdictKind::TestsFailed);
     verdict.failures = vec![Failure {
         test: "a_test".into(),
         message: message.into(),
-        details: details.into(),
         ..Failure::default()
     }];
+    verdict.failures[0].set_sections(sections);
     verdict
 }
 
 fn crash() -> Verdict {
-    let details = r#"Request:  POST /api/users
-          {"user":{"email":"ann@example.com"}}
-Response: 500 <!doctype html>
-Log:      my print
-          [2027-01-02 06:52:46] ERROR in app: Exception on /api/users [POST]
-          Traceback (most recent call last):
-            File "conduit/app.py", line 17, in register
-              name = body["username"]
-          KeyError: 'username'
-To reproduce, run `backlings serve conduit_registration` and then:
-bash .backlings/replay/a_test.sh
-If the failure depends on earlier tests' data, start over and add --all."#;
+    let request = r#"POST /api/users
+{"user":{"email":"ann@example.com"}}"#;
+    let log = r#"my print
+[2027-01-02 06:52:46] ERROR in app: Exception on /api/users [POST]
+Traceback (most recent call last):
+  File "conduit/app.py", line 17, in register
+    name = body["username"]
+KeyError: 'username'"#;
+    let commands = "To reproduce, run `backlings serve conduit_registration` and then:
+bash .backlings/replay/a_test.sh";
+    let remark = "If the failure depends on earlier tests' data, start over and add --all.";
+    let details = [
+        Section::new(SectionKind::Request, "Request: ", request),
+        Section::new(SectionKind::Response, "Response: ", "500 <!doctype html>"),
+        Section::new(SectionKind::Log, "Log: ", log),
+        Section::new(SectionKind::Reproduction, "", commands),
+        Section::new(SectionKind::Remark, "", remark),
+    ];
 
-    let mut verdict = stage_failure("POST /api/users: expected status 422, got 500", details);
+    let mut verdict = stage_failure("POST /api/users: expected status 422, got 500", &details);
     verdict.remedy = Some(REMEDY.into());
     verdict.failures[0].rules = Some(Box::new(backlings_judge::RuleReference {
         numbers: vec![2],
@@ -89,11 +95,15 @@ fn a_remedy_is_only_cut_after_a_sentence() {
 #[test]
 fn a_long_response_shows_where_it_differs() {
     let padding = "x".repeat(910);
-    let events = "\n          ann receives a line".repeat(9);
-    let details = format!(
-        "Traffic:  ann connects\n          ann sends GET{events}\n\
-         Expected: {padding}right{padding}\nReceived: {padding}wrong{padding}"
-    );
+    let value = |word| format!("{padding}{word}{padding}");
+    let events = "ann connects\nann sends GET".to_owned() + &"\nann receives a line".repeat(9);
+    let mut traffic = Section::new(SectionKind::Traffic, "Traffic: ", &events);
+    traffic.facts.key_line = Some(1);
+    let details = [
+        traffic,
+        Section::new(SectionKind::Expected, "Expected: ", &value("right")),
+        Section::new(SectionKind::Actual, "Received: ", &value("wrong")),
+    ];
 
     let shown = panel(&stage_failure("ann got the wrong reply", &details));
     for expected in [
@@ -243,12 +253,14 @@ help: consider importing this struct
 
 #[test]
 fn an_unused_function_comes_between_the_evidence_and_the_replay() {
-    let details = "\
-Request:  GET /nowhere
-Response: 404
-To reproduce, run `backlings serve conduit_health` and then:
+    let commands = "To reproduce, run `backlings serve conduit_health` and then:
 curl -i http://127.0.0.1:8080/nowhere";
-    let mut verdict = stage_failure("expected a JSON body, got an empty one", details);
+    let details = [
+        Section::new(SectionKind::Request, "Request: ", "GET /nowhere"),
+        Section::new(SectionKind::Response, "Response: ", "404"),
+        Section::new(SectionKind::Reproduction, "", commands),
+    ];
+    let mut verdict = stage_failure("expected a JSON body, got an empty one", &details);
     verdict.diagnostics = vec![Diagnostic {
         level: Level::Warning,
         rendered: "warning: function `not_found` is never used\n  --> src/main.rs:9:10".into(),
@@ -263,14 +275,19 @@ curl -i http://127.0.0.1:8080/nowhere";
 
 #[test]
 fn a_simulation_shows_its_schedule_and_no_location_in_the_kit() {
-    let details = "   975 ms  n1 becomes the leader of term 1 (n1.1:3)
-  1085 ms  n3 becomes the leader of term 1 (n3.1:3)
-Schedule: n2 votes, then gets a heartbeat (1 of 6)
-Events:   975 ms  n1 becomes the leader of term 1
-          975 ms  all links are down, and only the clock of n1 runs
-          1085 ms  2 earlier messages from n1 reach n2
-          1085 ms  an earlier message from n3 reaches n2";
-    let mut verdict = stage_failure("election safety: a term has two leaders", details);
+    let evidence = "   975 ms  n1 becomes the leader of term 1 (n1.1:3)
+  1085 ms  n3 becomes the leader of term 1 (n3.1:3)";
+    let schedule = "n2 votes, then gets a heartbeat (1 of 6)";
+    let events = "975 ms  n1 becomes the leader of term 1
+975 ms  all links are down, and only the clock of n1 runs
+1085 ms  2 earlier messages from n1 reach n2
+1085 ms  an earlier message from n3 reaches n2";
+    let details = [
+        Section::new(SectionKind::Other, "", evidence),
+        Section::new(SectionKind::Other, "Schedule: ", schedule),
+        Section::new(SectionKind::Events, "Events: ", events),
+    ];
+    let mut verdict = stage_failure("election safety: a term has two leaders", &details);
     verdict.failures[0].location =
         Some("/build/kit/projects/raftbed/src/sim/report.rs:241:9".into());
 
@@ -287,7 +304,7 @@ fn a_simulators_rewrite_outranks_the_result_that_it_could_not_judge() {
         The simulated result was:\n\
         a push to main, commit 1: expected a passing `pytest` for this commit, got:\n  \
         build: Success, `pip install -r requirements.txt`";
-    let mut verdict = stage_failure(message, "");
+    let mut verdict = stage_failure(message, &[]);
     verdict.notes = vec!["The simulator ignores a command.".into(); 3];
 
     let shown = plain(&verdict, viewport(89, 8));
@@ -318,7 +335,7 @@ fn a_service_that_does_not_start_says_so_instead_of_counting_tests() {
     let mut verdict = crash();
     verdict.of_project = true;
     verdict.passed.clear();
-    verdict.failures[0].message = "the service exited with status 1 during startup".into();
+    verdict.failures[0].facts.kinds = [FailureKind::StartupExit].into();
     assert!(panel(&verdict).contains("Your service doesn't start"));
 
     verdict.failures[0].trace.as_mut().unwrap().summary = "SyntaxError: invalid syntax".into();

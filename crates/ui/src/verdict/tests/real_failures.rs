@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use backlings_judge::{KnownMistake, Location};
+use backlings_judge::{KnownMistake, Location, Section, SectionFacts};
 use serde::Deserialize;
 
 use super::*;
@@ -34,7 +34,40 @@ struct Entry {
     message: String,
     location: Option<Location>,
     details: String,
+    /// A stage has these instead of `details`.
+    sections: Vec<SectionEntry>,
     output: String,
+}
+
+#[derive(Clone, Default, Deserialize)]
+#[serde(default)]
+struct SectionEntry {
+    #[serde(flatten)]
+    facts: SectionFacts,
+    label: String,
+    text: String,
+}
+
+impl Entry {
+    fn failure(self) -> Failure {
+        let mut failure = Failure {
+            test: self.test,
+            message: self.message,
+            location: self.location,
+            details: self.details,
+            output: self.output,
+            ..Failure::default()
+        };
+
+        let section = |entry: &SectionEntry| Section {
+            facts: entry.facts,
+            ..Section::new(entry.facts.kind, &entry.label, &entry.text)
+        };
+        if !self.sections.is_empty() {
+            failure.set_sections(&Vec::from_iter(self.sections.iter().map(section)));
+        }
+        failure
+    }
 }
 
 impl Case {
@@ -44,17 +77,6 @@ impl Case {
             rendered: it.message,
             location: it.location,
         };
-        let failure = |it: Entry| Failure {
-            test: it.test,
-            message: it.message,
-            location: it.location,
-            details: it.details,
-            stack: None,
-            trace: None,
-            rules: None,
-            facts: Box::default(),
-            output: it.output,
-        };
         let mistake = |hint| KnownMistake {
             certainty: backlings_judge::Certainty::Likely,
             name: String::new(),
@@ -63,7 +85,7 @@ impl Case {
         };
         Verdict {
             diagnostics: self.errors.iter().cloned().map(error).collect(),
-            failures: self.failures.iter().cloned().map(failure).collect(),
+            failures: self.failures.iter().cloned().map(Entry::failure).collect(),
             known_mistake: self.cause.clone().map(mistake),
             notes: self.notes.clone(),
             ..verdict(match self.errors[..] {

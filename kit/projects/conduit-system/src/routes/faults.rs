@@ -2,7 +2,7 @@
 
 use std::thread;
 
-use blackbox::{Request, Response, Service, Value};
+use blackbox::{Request, Response, Service, Value, section};
 use testbed::postgres::Proxy;
 
 use super::{Case, Samples, Write};
@@ -155,7 +155,7 @@ fn expect_body(response: &Response, expected: &Value, message: &str) {
             let value = body
                 .pointer(&pointer)
                 .map_or("nothing".into(), Value::to_string);
-            println!("{label:10}{value:.200} at {pointer}");
+            print!("{}", section(label, &[format!("{value:.200} at {pointer}")]));
         }
         response.fail(&format!("{message}, but {pointer} is wrong"));
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use subprocess::report::section;
+use subprocess::report::{flood, section};
 
 use super::stall::summarize_body;
 use super::{Message, Simulation};
@@ -16,7 +16,6 @@ const MAX_OUTPUT_BYTES: usize = 200 << 20;
 /// This many take two seconds on a healthy network.
 const MAX_REPEATS: usize = 400;
 
-/// backlings recognizes this wording and stops the run, because the other tests would flood too.
 const FLOOD: &str =
     "message flood: a node doesn't stop sending. Does every response trigger another message?";
 
@@ -63,7 +62,7 @@ impl Simulation {
             section("Sent:", &[sent]).trim_end().into(),
             section("Reply:", &[reply]).trim_end().into(),
         ];
-        self.fail_with(FLOOD, evidence);
+        self.fail_with(&flood(FLOOD), evidence);
     }
 
     pub(super) fn check_limits(&mut self) {
@@ -81,11 +80,11 @@ impl Simulation {
 
         let deliveries = steps.iter().filter(|step| step.source.is_some()).count();
         let guarantee = if self.network.in_flight + deliveries > steps.len() / 2 {
-            FLOOD
+            flood(FLOOD)
         } else {
-            "the nodes flood the simulator. Does a node ask for a `wake` every millisecond?"
+            "the nodes flood the simulator. Does a node ask for a `wake` every millisecond?".into()
         };
-        self.fail_at_last_step(guarantee, Some(excess));
+        self.fail_at_last_step(&guarantee, Some(excess));
     }
 }
 

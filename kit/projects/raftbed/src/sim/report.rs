@@ -5,8 +5,9 @@ use std::path::Path;
 use std::sync::Mutex;
 use std::{fs, iter};
 
-use subprocess::report::{log_section, section};
+use subprocess::report::{flood, log_section, section};
 use subprocess::{lock, replay};
+use test_events::SectionKind;
 
 use super::Simulation;
 use super::timeline::shorten;
@@ -155,7 +156,12 @@ impl Simulation {
         {
             evidence.extend(process.stacks().lines().map(String::from));
         }
-        self.print_and_panic(&self.failure(&error.to_string(), evidence))
+
+        let message = match error {
+            StepError::EndlessOutput(_) | StepError::EndlessLog => flood(&error.to_string()),
+            _ => error.to_string(),
+        };
+        self.print_and_panic(&self.failure(&message, evidence))
     }
 
     /// Fails because `line` isn't a response. Each cause has a message of its own, because backlings
@@ -257,17 +263,23 @@ impl Simulation {
         let room = LINES.saturating_sub(failure.evidence.len()).max(4);
         let events = self.timeline.last_notes(failure.notes, room);
         let mut lines = failure.evidence.clone();
-        lines.extend(self.timeline.schedule(failure.step).map(String::from));
+        let schedule = self.timeline.schedule(failure.step);
+        if let Some((label, title)) = schedule.and_then(|it| it.split_once(' ')) {
+            lines.push(section(label, &[title]).trim_end().into());
+        }
 
         let text = lines.join("\n") + "\n" + &section("Events:", &events);
         print!("{text}");
         if let Some(root) = replay::dir() {
             let dir = root.join(&self.label);
             match self.save(&dir, failure, &format!("{}\n{text}", failure.guarantee)) {
-                Ok(()) => println!(
-                    "Diagram for a browser: {} (for a debugger, see README.txt beside it)",
-                    replay::shell_path(&dir.join("timeline.html"))
-                ),
+                Ok(()) => {
+                    let diagram = format!(
+                        "Diagram for a browser: {} (for a debugger, see README.txt beside it)",
+                        replay::shell_path(&dir.join("timeline.html"))
+                    );
+                    print!("{}", SectionKind::Pointer.of(&diagram));
+                }
                 Err(error) => println!(
                     "The timeline can't be written to {}: {error}",
                     dir.display()

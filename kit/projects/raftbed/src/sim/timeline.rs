@@ -3,8 +3,6 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use subprocess::report::section;
-
 use super::picture::Conditions;
 use crate::protocol::{Node, name};
 
@@ -87,7 +85,7 @@ impl Timeline {
 
     pub fn begin_schedule(&mut self, time: u64, title: &str) {
         self.schedules.push(self.notes.len());
-        self.note(time, section("Schedule:", &[title]).trim_end().into());
+        self.note(time, format!("Schedule: {title}"));
     }
 
     /// Returns the labeled title of the latest schedule that began within the first `steps` steps.

@@ -12,6 +12,8 @@ use std::sync::Arc;
 
 use subprocess::replay::{self, quote};
 
+use test_events::SectionKind;
+
 use crate::config::Config;
 use crate::layout::{paragraph, prose};
 use crate::transcript::{Capture, Exchange, Part, Step, Transcript};
@@ -93,21 +95,26 @@ impl Replay {
         let rows: usize = whole.lines().map(|line| line.len().div_ceil(80)).sum();
         let fits = rows + 2 * usize::from(has_earlier) <= max_rows || !self.has_commands();
         if fits && !has_earlier {
-            return whole;
+            return SectionKind::Reproduction.of(&whole);
         }
-        match (script::save(test, &script::text(self, earlier)), fits) {
+
+        let saved = script::save(test, &script::text(self, earlier));
+        let remark = match (&saved, fits) {
             (Some(command), true) => format!(
-                "{whole}If the failure depends on earlier tests' data, start over and run:\n\
-                 {command} --all\n"
+                "If the failure depends on earlier tests' data, start over and run:\n{command} --all"
             ),
-            (Some(command), false) if has_earlier => format!(
-                "{}{command}\nIf the failure depends on earlier tests' data, start over and add --all.\n",
-                self.introduction()
-            ),
-            (Some(command), false) => format!("{}{command}\n", self.introduction()),
-            (None, true) => whole + "The failure may also depend on earlier tests' data.\n",
-            (None, false) => format!("{}follow the steps in tests.rs.\n", self.introduction()),
-        }
+            (Some(_), false) if has_earlier => {
+                "If the failure depends on earlier tests' data, start over and add --all.".into()
+            }
+            (None, true) => "The failure may also depend on earlier tests' data.".into(),
+            (_, false) => String::new(),
+        };
+        let commands = if fits {
+            whole
+        } else {
+            self.introduction() + saved.as_deref().unwrap_or("follow the steps in tests.rs.")
+        };
+        SectionKind::Reproduction.of(&commands) + &SectionKind::Remark.of(&remark)
     }
 
     fn has_commands(&self) -> bool {
