@@ -2,11 +2,12 @@
 
 use backlings_base::encoding::{decode, decode_lossy};
 use backlings_base::fs_util::write;
+use backlings_base::logging::LogError;
 use backlings_course::File;
 use backlings_progress::RealDisk;
-use backlings_workspace::Workspace;
 use backlings_workspace::files::{self, Contents};
 use backlings_workspace::git::{self, rules};
+use backlings_workspace::{Context, Workspace};
 
 /// Each file, with the rules for its beginning and for its end.
 const FILES: [(&str, [&str; 2]); 2] = [
@@ -14,8 +15,17 @@ const FILES: [(&str, [&str; 2]); 2] = [
     (".gitattributes", ["", rules::MERGES]),
 ];
 
+/// A failure only affects Git, and the next command tries again.
+pub(crate) fn add_missing(context: &mut Context) -> anyhow::Result<()> {
+    // The rules let Git merge the history, so they wait until it has all of the progress.
+    if !context.store.has_unrecorded_state() {
+        add_git_rules(&context.workspace).log_error("adding the Git rules");
+    }
+    Ok(())
+}
+
 /// Adds the rules that the base copies lack. Each is only added once, so the learner can remove it.
-pub(crate) fn add_git_rules(workspace: &Workspace) -> anyhow::Result<()> {
+fn add_git_rules(workspace: &Workspace) -> anyhow::Result<()> {
     let paths = workspace.state_paths();
     let marker = paths.local.join("git-rules-added");
     let was_migrated = marker.exists();

@@ -9,6 +9,7 @@ use backlings_base::paths;
 use backlings_course::Course;
 use backlings_judge::Invocation;
 use backlings_judge::external::known_versions;
+use backlings_migrate::Purpose;
 use backlings_progress::Store;
 use backlings_ui::{invocation, output};
 use backlings_workspace::projects::{self, TicketRepository};
@@ -21,13 +22,15 @@ use super::options::Global;
 
 /// Opens the workspace given by `--workspace`, or the one containing the current directory.
 pub(crate) fn context(global: &Global) -> anyhow::Result<Opened> {
-    let context = for_preview(global)?;
-    repair_manifests(&context);
-    Ok(Opened::new(context))
+    find_and_open(global, Purpose::Work).map(Opened::new)
 }
 
 /// Like [`context`], but leaves cargo's manifests as they are, and installs nothing when it is closed.
 pub(crate) fn for_preview(global: &Global) -> anyhow::Result<Context> {
+    find_and_open(global, Purpose::Preview)
+}
+
+fn find_and_open(global: &Global, purpose: Purpose) -> anyhow::Result<Context> {
     let cwd = current_dir()?;
     let workspace = find_workspace(global, &cwd).ok_or_else(|| {
         let place = match &global.workspace {
@@ -36,7 +39,7 @@ pub(crate) fn for_preview(global: &Global) -> anyhow::Result<Context> {
         };
         not_found(&place)
     })?;
-    at(workspace, global, cwd)
+    at(workspace, global, cwd, purpose)
 }
 
 /// Returns the error for a `place` that has no workspace.
@@ -63,7 +66,7 @@ pub(crate) fn for_report(global: &Global) -> anyhow::Result<Opened> {
 /// Reopens a workspace to pick up changes made since it was opened.
 pub(crate) fn again(workspace: &Workspace, global: &Global) -> anyhow::Result<Context> {
     let cwd = workspace.root().to_path_buf();
-    at(workspace.clone(), global, cwd).inspect(repair_manifests)
+    at(workspace.clone(), global, cwd, Purpose::Work)
 }
 
 /// Loads the current workspace's course. Outside a workspace, loads the course given by
@@ -94,7 +97,12 @@ pub(crate) fn created(
 }
 
 /// Opens the given workspace, repairs damaged state and migrates what earlier releases wrote.
-fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Context> {
+fn at(
+    workspace: Workspace,
+    global: &Global,
+    cwd: PathBuf,
+    purpose: Purpose,
+) -> anyhow::Result<Context> {
     let mut store = open_store(&workspace)?;
     let course = load_course::for_workspace(&workspace, &mut store, global)?;
 
@@ -127,10 +135,11 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
             report_failed_installation(&message);
         }
     }
-    let errors = backlings_migrate::migrate(&mut context);
-    for error in &errors {
+    let migrated = backlings_migrate::migrate(&mut context, purpose);
+    for error in &migrated.errors {
         output::note(output::describe_error(error));
     }
+    migrated.notes.iter().for_each(output::note);
     projects::recover_bypassed_stages(&mut context);
     projects::repair_mixed_starts(&context)
         .iter()
@@ -141,20 +150,13 @@ fn at(workspace: Workspace, global: &Global, cwd: PathBuf) -> anyhow::Result<Con
         setup::record_start_command(&context.workspace, &command)
             .log_error("recording the command for the VS Code task");
     }
+    if purpose == Purpose::Work {
+        // A failure only affects cargo and the editor, and the next command tries again.
+        CargoPackages::new(&context.workspace, &context.course)
+            .follow_move()
+            .log_error("updating cargo's files after a move");
+    }
     Ok(context)
-}
-
-/// A failure only affects cargo and the editor, and the next command tries again.
-fn repair_manifests(context: &Context) {
-    let packages = CargoPackages::new(&context.workspace, &context.course);
-    let notes = packages
-        .follow_moved_crates()
-        .log_error("updating the paths of the kit's crates");
-    notes.iter().flatten().for_each(output::note);
-
-    packages
-        .follow_move()
-        .log_error("updating cargo's files after a move");
 }
 
 fn open_store(workspace: &Workspace) -> anyhow::Result<Store> {

@@ -196,12 +196,17 @@ impl Store {
         Ok(())
     }
 
+    /// Returns whether an earlier release has left state that the history lacks.
+    pub fn has_unrecorded_state(&self) -> bool {
+        self.loaded.needs_upgrade()
+    }
+
     /// Records the state that an earlier release has left in the history, unless that has been done.
     ///
     /// # Errors
     /// See [`Self::update`].
     pub fn record_existing_state(&mut self) -> Result<(), StateError> {
-        if self.loaded.needs_upgrade() {
+        if self.has_unrecorded_state() {
             self.save()?;
         }
         Ok(())

@@ -11,8 +11,8 @@
 //! Once the judge has built a group, its package *joins* the learner's workspace. Joined packages
 //! use absolute paths and are ignored by git, because another machine may not have their crates.
 
+mod kit_crates;
 mod lock_file;
-mod moved_crates;
 pub(super) mod packages;
 pub(super) mod parent_workspace;
 mod repair;

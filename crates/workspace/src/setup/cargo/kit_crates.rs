@@ -1,7 +1,4 @@
-//! Keeps the manifests in step with the kit, whose crates a release of the course can move.
-//!
-//! This can't wait for `update`: the judge installs the new kit as soon as it builds anything, and Git
-//! can bring manifests from a computer that has another release.
+//! Finds and renews the packages' dependencies on the kit's crates.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -11,33 +8,19 @@ use backlings_base::fs_util::entries;
 use super::{
     CargoPackages, KIT_FROM_EXERCISES, KIT_FROM_PACKAGE, OldPackages, REGISTRY_WORKSPACE, manifests,
 };
-use crate::files;
 
 impl CargoPackages<'_> {
-    /// Installs the kit and writes the packages again if a manifest names a crate that the course or the
-    /// installed kit doesn't have in that place. Returns notes about the files that were saved.
+    /// Installs the kit and writes the packages again. Returns notes about the files that were saved.
     ///
     /// # Errors
     /// Fails if the workspace isn't writable.
-    pub fn follow_moved_crates(&self) -> anyhow::Result<Vec<String>> {
-        let state = self.workspace.state();
-        let is_in_place = |dir: &String| {
-            let manifest = format!("kit/{dir}/Cargo.toml");
-            self.course.bundle().contains(&manifest) && state.join(&manifest).is_file()
-        };
-        if self.named_crates().iter().all(is_in_place)
-            || files::is_newer_than(self.workspace, self.course)
-        {
-            return Ok(Vec::new());
-        }
-
-        log::info!("writing the cargo packages again, because the kit's crates have moved");
+    pub fn reinstall(&self) -> anyhow::Result<Vec<String>> {
         self.install_kit()?;
         self.write_packages(OldPackages::Remove)
     }
 
     /// Returns the directories in the kit that the workspace's manifests depend on.
-    fn named_crates(&self) -> BTreeSet<String> {
+    pub fn kit_crates(&self) -> BTreeSet<String> {
         let registry_packages = entries(&self.workspace.state().join(REGISTRY_WORKSPACE));
         let registry_manifests = registry_packages.iter().map(|dir| dir.join("Cargo.toml"));
 
