@@ -7,6 +7,7 @@ use std::ops::RangeInclusive;
 use backlings_base::exit::UsageError;
 
 use super::standard_names;
+use super::status::{Status, StatusFilter};
 use crate::{Course, Difficulty, Exercise, Language, Topic, names};
 
 /// The valid filter keys.
@@ -28,30 +29,6 @@ const KEYS: [&str; 12] = [
 const KINDS: [&str; 5] = ["rust", "files", "incident", "stage", "ticket"];
 /// The companies that an exercise can be tagged with.
 pub const COMPANIES: [&str; 5] = ["google", "meta", "amazon", "apple", "netflix"];
-
-/// The value of `status=` that selects the pending exercises that the learner has worked on.
-const STARTED: &str = "started";
-/// The value of `status=` that selects the stages that only need their check.
-const WAITING: &str = "waiting";
-
-/// Whether an exercise is done.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
-    /// The exercise has passed.
-    Done,
-    /// The exercise hasn't passed yet.
-    Pending,
-}
-
-impl Status {
-    /// Returns the name used in filters and output.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Done => "done",
-            Self::Pending => "pending",
-        }
-    }
-}
 
 /// An invalid filter. The message says how to fix it.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
@@ -81,8 +58,7 @@ enum Condition {
         without_rust: Vec<String>,
     },
     Status {
-        /// The names of the statuses, which may include `started` and `waiting`.
-        wanted: Vec<&'static str>,
+        wanted: Vec<StatusFilter>,
         /// The exercises that [`Filter::with_started`] and [`Filter::with_waiting`] have added.
         names: HashSet<String>,
     },
@@ -215,7 +191,7 @@ impl Filter {
     /// Returns whether the filter has `status=started`, which needs [`Self::with_started`].
     pub fn asks_for_started(&self) -> bool {
         self.conditions.iter().any(|condition| match condition {
-            Condition::Status { wanted, .. } => wanted.contains(&STARTED),
+            Condition::Status { wanted, .. } => wanted.contains(&StatusFilter::Started),
             _ => false,
         })
     }
@@ -237,16 +213,16 @@ impl Filter {
     /// Makes `status=started` select these exercises.
     #[must_use]
     pub fn with_started(self, names: &[String]) -> Self {
-        self.with_status(STARTED, names)
+        self.with_status(StatusFilter::Started, names)
     }
 
     /// Makes `status=waiting` select these stages.
     #[must_use]
     pub fn with_waiting(self, names: &[String]) -> Self {
-        self.with_status(WAITING, names)
+        self.with_status(StatusFilter::Waiting, names)
     }
 
-    fn with_status(mut self, status: &'static str, exercises: &[String]) -> Self {
+    fn with_status(mut self, status: StatusFilter, exercises: &[String]) -> Self {
         for condition in &mut self.conditions {
             if let Condition::Status { wanted, names } = condition
                 && wanted.contains(&status)
@@ -341,7 +317,7 @@ impl Condition {
             Self::Concept(concepts) => overlaps(concepts, &exercise.concepts),
             Self::Company(companies) => overlaps(companies, &exercise.companies),
             Self::Status { wanted, names } => {
-                wanted.contains(&status.name()) || names.contains(&exercise.name)
+                wanted.contains(&StatusFilter::Is(status)) || names.contains(&exercise.name)
             }
             Self::Kind(kinds) => kinds.contains(&exercise.kind.name()),
             Self::Version(languages) => languages.iter().any(|it| exercise.has_version(*it)),
@@ -378,7 +354,10 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
         "difficulty" => {
             choose(key, &values, &Difficulty::ALL, |it| it.name()).map(Condition::Difficulty)
         }
-        "status" => status_condition(key, &values),
+        "status" => Ok(Condition::Status {
+            wanted: choose(key, &values, &StatusFilter::ALL, |it| it.name())?,
+            names: HashSet::new(),
+        }),
         "week" => Ok(Condition::Week {
             weeks: values.into_iter().map(weeks).collect::<Result<_, _>>()?,
             names: HashSet::new(),
@@ -408,19 +387,6 @@ fn condition(key: &str, list: &str, course: &Course) -> Result<Condition, Filter
         "roadmap" => roadmap_condition(key, &values, course),
         _ => Err(unknown("filter", key, KEYS)),
     }
-}
-
-fn status_condition(key: &str, values: &[&str]) -> Result<Condition, FilterError> {
-    let known = [
-        Status::Done.name(),
-        Status::Pending.name(),
-        STARTED,
-        WAITING,
-    ];
-    Ok(Condition::Status {
-        wanted: choose(key, values, &known, |it| it)?,
-        names: HashSet::new(),
-    })
 }
 
 fn language_condition(

@@ -5,6 +5,7 @@ pub(crate) mod filter;
 pub(crate) mod former;
 pub(crate) mod placement;
 pub mod standard_names;
+pub(crate) mod status;
 mod validate;
 mod warm_up;
 

@@ -16,22 +16,41 @@ pub struct Searchable<'a> {
     unfinished: &'a [Unfinished],
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ItemStatus {
+    Done,
+    Skipped,
+    Started,
+    Pending,
+}
+
+impl ItemStatus {
+    /// Returns the word that a search matches.
+    fn name(self) -> &'static str {
+        match self {
+            Self::Done => "done",
+            Self::Skipped => "skipped",
+            Self::Started => "started",
+            Self::Pending => "pending",
+        }
+    }
+}
+
 impl<'a> Searchable<'a> {
     /// Returns how far the learner got with an item, if they have started it.
     pub(crate) fn started(&self, item: &Item) -> Option<&'a Unfinished> {
         self.unfinished.iter().find(|it| it.name == item.name)
     }
 
-    /// Returns the word that a search for an item's status matches.
-    fn status(&self, item: &Item) -> &'static str {
+    fn status(&self, item: &Item) -> ItemStatus {
         if self.sequence.is_done(&item.name) {
-            "done"
+            ItemStatus::Done
         } else if item.is_skipped || self.sequence.passed_over.contains(&item.name) {
-            "skipped"
+            ItemStatus::Skipped
         } else if self.started(item).is_some() {
-            "started"
+            ItemStatus::Started
         } else {
-            "pending"
+            ItemStatus::Pending
         }
     }
 
@@ -207,11 +226,11 @@ impl List {
             if words.is_empty() {
                 // An exercise outside the roadmap appears once it is passed, skipped or started.
                 let is_own = index < items.listed.len() || item.place.is_some();
-                return is_own || status != "pending";
+                return is_own || status != ItemStatus::Pending;
             }
             words
                 .iter()
-                .all(|word| item.mentions(word) || word == status)
+                .all(|word| item.mentions(word) || word == status.name())
         };
 
         // The learner's own exercises come first.
