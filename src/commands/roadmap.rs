@@ -233,7 +233,8 @@ fn apply_changes(
     name: &str,
     options: &Options,
 ) -> anyhow::Result<Option<String>> {
-    let switches_roadmap = options.name.is_some() && name != context.store.progress().roadmap;
+    let selected = context.store.progress().selected_roadmap.as_deref();
+    let switches_roadmap = options.name.is_some() && selected != Some(name);
     let changes_schedule = options.sets_schedule() || options.no_plan;
     if !switches_roadmap && !changes_schedule {
         return Ok(None);

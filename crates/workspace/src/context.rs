@@ -69,7 +69,7 @@ impl Context {
 
     /// Returns the learner's roadmap, or the full roadmap if theirs no longer exists.
     pub fn roadmap(&self) -> &str {
-        let name = self.store.progress().roadmap.as_str();
+        let name = self.store.progress().roadmap();
         if self.course.roadmap(name).is_some() {
             name
         } else {

@@ -37,15 +37,15 @@ pub(crate) fn for_workspace(
     store: &mut Store,
     global: &Global,
 ) -> anyhow::Result<Course> {
-    let old_dir = match store.progress().course.as_str() {
-        "" | "official" => {
+    let old_dir = match store.progress().course.as_deref() {
+        None | Some("official") => {
             let course = match &global.track {
                 Some(dir) => open(Some(dir))?,
                 None => open_official(workspace)?,
             };
             return Ok(SourceClone::without_edits(workspace, course)?);
         }
-        dir => PathBuf::from(dir),
+        Some(dir) => PathBuf::from(dir),
     };
 
     match Bundle::folder(&old_dir) {
@@ -79,7 +79,7 @@ fn open_moved(
     if update::belongs_to(workspace, &course) {
         // If the workspace is read-only, the next command looks for the course again.
         store
-            .browse(|progress| progress.course = dir.clone())
+            .browse(|progress| progress.course = Some(dir.clone()))
             .log_error("saving the course's new location");
         output::note(format!("the course has moved to {dir}"));
     } else {

@@ -85,7 +85,7 @@ fn a_workspace_from_0_13_keeps_its_work_its_place_and_its_languages() {
     let (store, _) = Store::open(&state).unwrap();
     let progress = store.progress();
     assert!(progress.roadmap_revision > Some(1));
-    assert_eq!(progress.roadmap, "mid");
+    assert_eq!(progress.roadmap(), "mid");
     assert_eq!(progress.current.as_deref(), Some("conduit_health"));
     assert_eq!(progress.first_project, Some(FirstProject::Main));
     assert_eq!(

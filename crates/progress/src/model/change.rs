@@ -93,7 +93,7 @@ pub(crate) fn diff(old: &Progress, new: &Progress) -> Vec<Change> {
     // The pattern lists every field, so that a new one can't be left out of the history.
     let Progress {
         course,
-        roadmap,
+        selected_roadmap,
         roadmap_revision,
         kept_places,
         current,
@@ -119,7 +119,7 @@ pub(crate) fn diff(old: &Progress, new: &Progress) -> Vec<Change> {
 
     let mut diff = Diff::default();
     diff.value(Key::Course, course, &new.course);
-    diff.value(Key::Roadmap, roadmap, &new.roadmap);
+    diff.value(Key::Roadmap, selected_roadmap, &new.selected_roadmap);
     diff.value(
         Key::RoadmapRevision,
         roadmap_revision,
@@ -201,7 +201,7 @@ impl Progress {
     pub(crate) fn get(&self, key: Key, name: &str) -> Value {
         match key {
             Key::Course => single(&self.course),
-            Key::Roadmap => single(&self.roadmap),
+            Key::Roadmap => single(&self.selected_roadmap),
             Key::RoadmapRevision => single(&self.roadmap_revision),
             Key::KeptPlaces => json(&self.kept_places.get(name)),
             Key::Current => single(&self.current),
@@ -231,7 +231,7 @@ impl Progress {
     pub(crate) fn set(&mut self, key: Key, name: &str, value: &Value) {
         match key {
             Key::Course => set_single(&mut self.course, value),
-            Key::Roadmap => set_single(&mut self.roadmap, value),
+            Key::Roadmap => set_single(&mut self.selected_roadmap, value),
             Key::RoadmapRevision => set_single(&mut self.roadmap_revision, value),
             Key::KeptPlaces => set_entry(&mut self.kept_places, name, value),
             Key::Current => set_single(&mut self.current, value),

@@ -9,10 +9,10 @@ pub(crate) mod passed_parts;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use backlings_course::{DaysOff, Hours};
+use backlings_course::{DaysOff, FULL_ROADMAP, Hours};
 use jiff::Timestamp;
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use done::Done;
 use interview_plan::InterviewPlan;
@@ -25,11 +25,12 @@ pub type Names = BTreeMap<String, String>;
 /// The learner's results and settings. Unknown keys and exercise names are preserved.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Progress {
-    /// The workspace's course, or an empty string if it hasn't been set.
-    #[serde(rename = "track")]
-    pub course: String,
-    /// The selected roadmap, or an empty string if none has been selected.
-    pub roadmap: String,
+    /// The workspace's course: `official`, or the directory of another one.
+    #[serde(rename = "track", serialize_with = "string_or_empty")]
+    pub course: Option<String>,
+    /// The roadmap that the learner has selected. [`Self::roadmap`] returns the one that applies.
+    #[serde(rename = "roadmap", serialize_with = "string_or_empty")]
+    pub selected_roadmap: Option<String>,
     /// The revision of the course's roadmaps that this progress has been adapted to.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub roadmap_revision: Option<u32>,
@@ -92,6 +93,11 @@ pub struct Progress {
     /// Unknown keys, which are preserved on write.
     #[serde(flatten)]
     pub(super) other: toml::Table,
+}
+
+/// Writes a key that the progress file always has, even if it is unset.
+fn string_or_empty<S: Serializer>(value: &Option<String>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(value.as_deref().unwrap_or_default())
 }
 
 /// A project that comes before the roadmap.
@@ -297,9 +303,14 @@ impl Progress {
         self.current.as_ref().is_some_and(|it| self.in_review(it))
     }
 
+    /// Returns the learner's roadmap, which is the full one until they select another.
+    pub fn roadmap(&self) -> &str {
+        self.selected_roadmap.as_deref().unwrap_or(FULL_ROADMAP)
+    }
+
     /// Selects a roadmap.
     pub fn set_roadmap(&mut self, name: &str) {
-        self.roadmap = name.to_string();
+        self.selected_roadmap = Some(name.to_string());
     }
 
     /// Increments the number of hints shown and returns the new count.

@@ -199,8 +199,8 @@ impl Parser {
             let key = key.into_inner();
             match key.as_ref() {
                 "format_version" => self.version = self.parse_value(&key, value),
-                "track" => self.progress.course = self.parse_value(&key, value),
-                "roadmap" => self.progress.roadmap = self.parse_value(&key, value),
+                "track" => self.progress.course = self.parse_name(&key, value),
+                "roadmap" => self.progress.selected_roadmap = self.parse_name(&key, value),
                 "roadmap_revision" => {
                     self.progress.roadmap_revision = self.parse_value(&key, value)
                 }
@@ -288,6 +288,12 @@ impl Parser {
         }
     }
 
+    /// Parses a name, which is stored as an empty string if it is unset.
+    fn parse_name(&mut self, key: &str, value: Spanned<DeValue<'_>>) -> Option<String> {
+        let name: String = self.parse_value(key, value);
+        (!name.is_empty()).then_some(name)
+    }
+
     /// Parses a timestamp from a string or a native TOML datetime.
     fn parse_time(&mut self, value: Spanned<DeValue<'_>>) -> Option<jiff::Timestamp> {
         let time = match value.as_ref() {
@@ -363,8 +369,8 @@ mod tests {
 
     fn sample() -> Progress {
         let mut progress = Progress {
-            course: "official".into(),
-            roadmap: "junior".into(),
+            course: Some("official".into()),
+            selected_roadmap: Some("junior".into()),
             ..Progress::default()
         };
         progress.set_current("two_sum");
@@ -436,6 +442,7 @@ mod tests {
     #[test]
     fn empty_progress_round_trips() {
         let text = render(&Progress::default()).unwrap();
+        assert!(text.contains("\ntrack = \"\"\nroadmap = \"\"\n"), "{text}");
         assert_eq!(good(text.as_bytes()), Progress::default());
     }
 
@@ -456,7 +463,7 @@ mod tests {
         let second = text.find("[done.two_sum]").unwrap();
         let (_, salvage) = damaged(&text.as_bytes()[..second + 20]);
         assert!(salvage.is_done("odd \"name\".x") && !salvage.is_done("two_sum"));
-        assert_eq!(salvage.roadmap, "junior");
+        assert_eq!(salvage.roadmap(), "junior");
     }
 
     #[test]

@@ -114,7 +114,7 @@ fn the_later_of_two_choices_counts_and_the_place_is_not_a_finished_exercise() {
     second.update(|it| it.set_current("queue")).unwrap();
 
     let progress = merged(&computers);
-    assert_eq!(progress.roadmap, "senior");
+    assert_eq!(progress.roadmap(), "senior");
     assert_eq!(progress.current.as_deref(), Some("heap"));
 }
 
@@ -146,7 +146,7 @@ fn what_an_earlier_release_only_wrote_to_the_file_is_added_to_the_history() {
 
     let progress = state_dir.replayed();
     assert_eq!(skipped(&progress), ["one", "two"]);
-    assert_eq!(progress.roadmap, "mid");
+    assert_eq!(progress.roadmap(), "mid");
 }
 
 #[test]

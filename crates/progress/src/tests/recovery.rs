@@ -97,7 +97,7 @@ fn backup_supplies_data_that_the_history_lacks() {
         .unwrap();
     state_dir.write("progress.toml", "x");
     let (store, _) = state_dir.open_with_notice();
-    assert_eq!(store.progress().course, "official");
+    assert_eq!(store.progress().course.as_deref(), Some("official"));
     assert!(state_dir.text("progress.toml").contains("mood = 1"));
 }
 
@@ -111,7 +111,7 @@ fn salvaged_data_takes_precedence_over_the_backup() {
     let text = state_dir.text("progress.toml");
     state_dir.write("progress.toml", text.replace("# end of progress", "# end"));
     let (store, _) = state_dir.open_with_notice();
-    assert_eq!(store.progress().roadmap, "mid");
+    assert_eq!(store.progress().roadmap(), "mid");
     assert_eq!(done(&store), DONE);
 }
 

@@ -103,7 +103,7 @@ fn settings_and_hints_are_persisted() {
     let mut store = state_dir.open();
     store
         .update(|progress| {
-            progress.course = "official".into();
+            progress.course = Some("official".into());
             progress.set_roadmap("junior");
             progress.set_current("queue");
         })
@@ -112,8 +112,8 @@ fn settings_and_hints_are_persisted() {
     assert_eq!(store.show_hint("queue", at(1)).unwrap(), 2);
     let again = state_dir.open();
     let progress = again.progress();
-    assert_eq!(progress.course, "official");
-    assert_eq!(progress.roadmap, "junior");
+    assert_eq!(progress.course.as_deref(), Some("official"));
+    assert_eq!(progress.roadmap(), "junior");
     assert_eq!(progress.current.as_deref(), Some("queue"));
     assert_eq!(progress.hints_shown("queue"), 2);
     assert_eq!(progress.hints_shown("stack"), 0);

@@ -41,7 +41,7 @@ impl<'a> Learner<'a> {
         Self {
             course,
             progress,
-            roadmap: &progress.roadmap,
+            roadmap: progress.roadmap(),
             unfinished: Vec::new(),
             passed_over: PassedOver::default(),
             mock_problems: Vec::new(),

@@ -72,7 +72,7 @@ pub(super) fn summary(listing: &Listing<'_>, selected: &[&Exercise]) -> Vec<Stri
         });
 
     let steps =
-        Completion::of_selection(&progress.roadmap, progress, &counted, &learner.passed_over);
+        Completion::of_selection(progress.roadmap(), progress, &counted, &learner.passed_over);
     let mut summary = format!("In this list: {steps}");
     let is_selected = |name: &str| selected.iter().any(|it| it.name == name);
     let started = learner

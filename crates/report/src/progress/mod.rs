@@ -206,14 +206,14 @@ impl<'a> Progress<'a> {
         let progress = context.store.progress();
         let on_roadmap = backlings_study::roadmap_exercises(course, progress);
 
-        let counted = counted_exercises(course, progress, &progress.roadmap);
+        let counted = counted_exercises(course, progress, progress.roadmap());
 
         let current = context.current().map(|exercise| exercise.name.as_str());
 
         let tally_where = |keep: &dyn Fn(&Exercise) -> bool| {
             Tally::count(
                 context,
-                &progress.roadmap,
+                progress.roadmap(),
                 counted.iter().copied().filter(|it| keep(it)),
             )
         };
@@ -268,7 +268,7 @@ impl<'a> Progress<'a> {
             without_server: not_skipped_by_hand
                 .filter(|it| is_skipped(progress, it))
                 .count(),
-            tally: Tally::count(context, &progress.roadmap, counted.iter().copied()),
+            tally: Tally::count(context, progress.roadmap(), counted.iter().copied()),
             course,
             current,
             roadmap: context.roadmap(),
@@ -385,7 +385,7 @@ fn blocks(context: &Context) -> Vec<BlockTally<'_>> {
             topics: topics.map(|topic| topic.title.as_str()).collect(),
             tally: Tally::count(
                 context,
-                &progress.roadmap,
+                progress.roadmap(),
                 content.exercises.iter().copied(),
             ),
         });

@@ -277,7 +277,7 @@ impl AgendaSources<'_> {
     fn onward(&self) -> Onward {
         let mut roadmaps = self.course.roadmaps().iter();
         let next_roadmap = roadmaps
-            .find(|roadmap| !roadmap.after.is_empty() && roadmap.after == self.progress.roadmap);
+            .find(|roadmap| roadmap.after == self.progress.roadmap());
 
         Onward {
             next_roadmap: next_roadmap.map(|roadmap| roadmap.name.clone()),

@@ -39,7 +39,7 @@ impl Recap {
     pub fn of_roadmap(course: &Course, progress: &Progress, activity: &Activity) -> Self {
         let units = outline(course, progress);
         let entries: Vec<_> = units.iter().flat_map(|unit| &unit.entries).collect();
-        let roadmap = course.roadmap(&progress.roadmap);
+        let roadmap = course.roadmap(progress.roadmap());
 
         Self {
             title: roadmap.map(|it| it.title.clone()).unwrap_or_default(),

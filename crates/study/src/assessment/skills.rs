@@ -198,8 +198,8 @@ impl Skills {
         progress: &Progress,
         activity: &Activity,
     ) -> Option<Self> {
-        let set = guide.skills.get(&progress.roadmap)?;
-        let required = required_exercises(course, progress, &progress.roadmap);
+        let set = guide.skills.get(progress.roadmap())?;
+        let required = required_exercises(course, progress, progress.roadmap());
 
         let learner = Learner {
             progress,
@@ -220,7 +220,7 @@ impl Skills {
         let unmet = items.iter().filter(|skill| !skill.met);
         let weakest = unmet.min_by_key(|skill| (skill.counts.alone_percent(), learner.turn(skill)));
         Some(Self {
-            roadmap: progress.roadmap.clone(),
+            roadmap: progress.roadmap().to_string(),
             level: set.level.clone(),
             met: items.iter().filter(|skill| skill.met).count(),
             total: items.len(),

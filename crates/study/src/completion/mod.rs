@@ -46,7 +46,7 @@ pub struct Completion {
 impl Completion {
     /// Counts the steps of the [required](crate::is_required) ones among exercises that are in order.
     pub fn of<'c>(progress: &Progress, exercises: impl IntoIterator<Item = &'c Exercise>) -> Self {
-        Self::on(&progress.roadmap, progress, exercises)
+        Self::on(progress.roadmap(), progress, exercises)
     }
 
     /// Like [`Self::of`], as if the learner had chosen `roadmap`.

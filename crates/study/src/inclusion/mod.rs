@@ -27,7 +27,7 @@ pub enum Optional {
 /// Returns whether an exercise counts toward a total that has it. Neither passing nor skipping it
 /// changes that.
 pub fn is_required(progress: &Progress, exercise: &Exercise) -> bool {
-    is_required_on(&progress.roadmap, progress, exercise)
+    is_required_on(progress.roadmap(), progress, exercise)
 }
 
 /// Like [`is_required`], as if the learner had chosen `roadmap`.
@@ -37,7 +37,7 @@ pub fn is_required_on(roadmap: &str, progress: &Progress, exercise: &Exercise) -
 
 /// Returns why an exercise is optional, if it is. Once it has been passed, it is listed with the others.
 pub fn why_optional(progress: &Progress, exercise: &Exercise) -> Option<Optional> {
-    why_optional_on(&progress.roadmap, progress, exercise)
+    why_optional_on(progress.roadmap(), progress, exercise)
 }
 
 /// Like [`is_optional`], as if the learner had chosen `roadmap`.

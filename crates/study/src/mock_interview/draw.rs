@@ -43,7 +43,7 @@ pub fn draw<'c>(
     };
     let level = match progress.active_interview_plan(today()) {
         Some(plan) => plan.level,
-        None => Level::of_roadmap(&progress.roadmap),
+        None => Level::of_roadmap(progress.roadmap()),
     };
 
     // Take the first mix of difficulties that fits, but prefer one without solved problems.

@@ -73,7 +73,7 @@ fn block_of<'c>(
     progress: &Progress,
     exercise: &Exercise,
 ) -> Option<Vec<&'c Exercise>> {
-    let mut block = blocks(course, progress, &progress.roadmap)
+    let mut block = blocks(course, progress, progress.roadmap())
         .into_iter()
         .map(|block| block.exercises)
         .find(|block| block.iter().any(|other| other.name == exercise.name))?;

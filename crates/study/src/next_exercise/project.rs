@@ -114,7 +114,7 @@ pub(crate) fn detour_note(
         return None;
     }
 
-    let roadmap = &progress.roadmap;
+    let roadmap = progress.roadmap();
     let offered = offered_exercises(course, progress, roadmap);
     if offered.iter().any(|exercise| exercise.name == current.name) {
         return None;

@@ -61,7 +61,7 @@ impl Sequence {
     /// Returns the sequence that the learner has without an interview plan.
     pub fn of_roadmap(course: &Course, progress: &Progress) -> Self {
         let roadmap = roadmap_exercises(course, progress);
-        let counted = counted_exercises(course, progress, &progress.roadmap);
+        let counted = counted_exercises(course, progress, progress.roadmap());
         Self::of_included(progress, &roadmap, &counted).for_learner(course, progress, &roadmap)
     }
 

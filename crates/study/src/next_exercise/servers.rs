@@ -127,7 +127,7 @@ pub fn waiting_soon<'c>(course: &'c Course, progress: &Progress) -> Option<Waiti
 /// every server, so it only gets a note when the learner reaches one. Someone who hasn't passed
 /// anything yet has just been told by `init`.
 pub fn reminder(course: &Course, progress: &Progress) -> Option<String> {
-    if progress.roadmap == FULL_ROADMAP || progress.done.is_empty() {
+    if progress.roadmap() == FULL_ROADMAP || progress.done.is_empty() {
         return None;
     }
 

@@ -11,7 +11,7 @@ use crate::inclusion::is_included;
 
 /// Returns the entry stages of the learner's roadmap.
 pub(crate) fn entry_stages<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
-    blocks(course, progress, &progress.roadmap)
+    blocks(course, progress, progress.roadmap())
         .iter()
         .flat_map(|block| entry_stages_in(progress, &block.exercises))
         .collect()

@@ -57,7 +57,7 @@ pub fn migrate(
         }
         keep_places(course, &previous_places, &mut old_blocks);
 
-        let current_index = if *roadmap == progress.roadmap {
+        let current_index = if *roadmap == progress.roadmap() {
             current_block(progress, &old_blocks).unwrap_or(0)
         } else {
             0

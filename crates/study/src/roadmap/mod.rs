@@ -77,7 +77,7 @@ pub fn roadmap_order<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exe
     let is_first = |exercise: &&Exercise| comes_first(course, progress, exercise);
     order.extend(course.exercises().iter().filter(is_first));
 
-    let roadmap = offered_exercises(course, progress, &progress.roadmap);
+    let roadmap = offered_exercises(course, progress, progress.roadmap());
     order.extend(roadmap.into_iter().filter(|exercise| !is_first(exercise)));
     order
 }

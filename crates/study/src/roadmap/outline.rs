@@ -268,7 +268,7 @@ pub fn outline<'c>(course: &'c Course, progress: &Progress) -> Vec<Unit<'c>> {
     }
 
     let roadmap = course
-        .roadmap(&progress.roadmap)
+        .roadmap(progress.roadmap())
         .map_or(FULL_ROADMAP, |it| &it.name);
     for reading::BlockSteps { block, mut steps } in reading::steps(course, progress, roadmap) {
         steps.retain(

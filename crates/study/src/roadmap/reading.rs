@@ -236,7 +236,7 @@ pub(crate) fn is_section_skipped(progress: &Progress, section: &Section) -> bool
 
 /// Returns the steps of the learner's own roadmap.
 fn own_steps<'c>(course: &'c Course, progress: &Progress) -> Vec<Step<'c>> {
-    let blocks = steps(course, progress, &progress.roadmap).into_iter();
+    let blocks = steps(course, progress, progress.roadmap()).into_iter();
     blocks.flat_map(|block| block.steps).collect()
 }
 

@@ -47,7 +47,7 @@ fn backend_work_starts_within_45_minutes() {
 /// Like [`for_each_learner`], for one roadmap.
 fn for_each_learner_on(roadmap: &str, check: impl Fn(&str, &Course, &Progress)) {
     for_each_learner(|label, course, progress| {
-        if progress.roadmap == roadmap {
+        if progress.roadmap() == roadmap {
             check(label, course, progress);
         }
     });
@@ -60,7 +60,7 @@ fn before_first_stage<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Ex
 
 /// Returns the exercises of weeks 1 to 4.
 fn first_month<'c>(course: &'c Course, progress: &Progress) -> Vec<&'c Exercise> {
-    let mut blocks = blocks(course, progress, &progress.roadmap);
+    let mut blocks = blocks(course, progress, progress.roadmap());
     blocks.retain(|it| *it.block.unwrap().span().unwrap().end() <= 4);
     blocks.into_iter().flat_map(|it| it.exercises).collect()
 }
@@ -238,7 +238,7 @@ fn every_roadmap_has_at_least_three_tickets() {
 #[test]
 fn every_block_has_a_theme_and_four_to_ten_hours_a_week() {
     for_each_learner(|label, course, progress| {
-        for entry in blocks(course, progress, &progress.roadmap) {
+        for entry in blocks(course, progress, progress.roadmap()) {
             let block = entry.block.expect("every exercise belongs to a week");
             let label = format!("{label}, weeks {}", block.weeks);
             assert!(!block.theme.is_empty() && !block.why.is_empty(), "{label}");
@@ -256,7 +256,7 @@ fn every_block_has_a_theme_and_four_to_ten_hours_a_week() {
 #[test]
 fn every_practice_goal_can_be_met() {
     for_each_learner(|label, course, progress| {
-        let blocks = blocks(course, progress, &progress.roadmap);
+        let blocks = blocks(course, progress, progress.roadmap());
         for goal in blocks.iter().flat_map(|it| &it.block.unwrap().practice) {
             let best = crate::assessment::practice::best_alternative(course, progress, goal);
             assert!(best.is_open(progress), "{label}: {}", goal.line);

@@ -49,8 +49,8 @@ impl Schedule {
             days_off: &plan.days_off,
         };
         let minutes_per_week = plan.weekly().map(minutes_in);
-        let reading_by_block = reading::minutes(course, progress, &progress.roadmap);
-        let blocks = blocks(course, progress, &progress.roadmap);
+        let reading_by_block = reading::minutes(course, progress, progress.roadmap());
+        let blocks = blocks(course, progress, progress.roadmap());
 
         // The days are study days, counted from the start of the schedule.
         let mut first_day = 0;

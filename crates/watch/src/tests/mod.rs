@@ -242,7 +242,7 @@ impl Model {
             let sequence = Sequence::of(&learner.context.course, progress);
             let mut names = EXERCISES
                 .iter()
-                .filter(|name| progress.roadmap == FULL_ROADMAP || sequence.contains(name));
+                .filter(|name| progress.roadmap() == FULL_ROADMAP || sequence.contains(name));
             assert!(names.all(is_over), "after {:?}", self.steps);
             return;
         };

@@ -48,7 +48,7 @@ fn index(
         "{GENERATED}\n\n# Your roadmap: {}\n\nRun `backlings` to continue where you left off, or \
          `backlings watch NAME` to go to an exercise.\nbacklings checks off each step when it \
          passes. All times are estimates.\n",
-        escape_markdown(&progress.roadmap)
+        escape_markdown(progress.roadmap())
     );
     if !unfinished.is_empty() {
         let _ = write!(text, "\n{UNFINISHED}\n\n");

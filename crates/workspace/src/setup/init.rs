@@ -248,7 +248,7 @@ fn create_progress(
 
     store.update(|progress| {
         progress.roadmap_revision = (revision > 0).then_some(revision);
-        progress.course = source.clone();
+        progress.course = Some(source.clone());
         options.apply_to(progress);
         backlings_study::restart_sequence(course, progress);
     })?;
