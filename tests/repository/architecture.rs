@@ -12,6 +12,8 @@ type Layers = &'static [&'static [&'static str]];
 
 /// The directories in `crates`.
 const LAYERS: Layers = &[
+    // Only dev-dependencies may name this crate, because it isn't published.
+    &["test-support"],
     &["watch", "dev", "grade", "migrate", "report"],
     &["ui", "workspace"],
     &["diagnosis", "study", "ops"],
@@ -153,7 +155,10 @@ fn crates_depend_only_on_lower_layers() {
             fs::read_to_string(root().join(format!("crates/{name}/Cargo.toml"))).unwrap();
         let manifest: toml::Table = manifest.parse().unwrap();
         let dependencies = manifest["dependencies"].as_table().unwrap().keys();
-        let internal = dependencies.filter_map(|key| key.strip_prefix("backlings-"));
+        let internal = dependencies.filter_map(|key| match key.as_str() {
+            "test-support" => Some("test-support"),
+            key => key.strip_prefix("backlings-"),
+        });
         // The kit's published crates have no dependencies, so they are below every layer.
         for used in internal.filter(|used| !["capacity", "offline"].contains(used)) {
             assert!(

@@ -90,7 +90,7 @@ fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
     let internal = std::fs::read_dir(root().join("crates")).unwrap();
     let internal = internal
         .map(Result::unwrap)
-        .filter(|entry| entry.path().is_dir())
+        .filter(|entry| entry.path().is_dir() && entry.file_name() != "test-support")
         .map(|entry| format!("backlings-{}", entry.file_name().display()));
     let others = [
         "backlings",

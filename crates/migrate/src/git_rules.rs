@@ -86,12 +86,13 @@ fn with_rules(file: &Contents, [first, last]: &[String; 2]) -> Option<Vec<u8>> {
 mod tests {
     use std::fs;
 
+    use test_support::hello;
+
     use super::*;
-    use crate::fixture;
 
     #[test]
     fn the_learners_rules_win_and_a_removed_rule_stays_removed() {
-        let (_dir, context) = fixture::context();
+        let (_dir, context) = hello::context();
         let workspace = &context.workspace;
         let path = workspace.root().join(".gitignore");
         write(&workspace.base_dir(".gitignore"), rules::LOCAL_FILES).unwrap();

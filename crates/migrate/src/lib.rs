@@ -5,9 +5,6 @@
 //! stays as it is.
 
 mod cargo_profiles;
-#[cfg(test)]
-#[path = "../../workspace/src/fixture/hello.rs"]
-mod fixture;
 mod git_rules;
 mod go_tickets;
 mod languages;
@@ -78,12 +75,13 @@ pub fn migrate(context: &mut Context, purpose: Purpose) -> Outcome {
 mod tests {
     use std::time::Duration;
 
+    use test_support::hello;
+
     use super::*;
-    use crate::fixture;
 
     #[test]
     fn a_failed_migration_is_reported_and_tried_again() {
-        let (_dir, mut context) = fixture::context();
+        let (_dir, mut context) = hello::context();
         let history = context.workspace.state_paths().history;
         let git_rules = context.workspace.root().join(".gitattributes");
         context.store.set_lock_timeout(Duration::ZERO);

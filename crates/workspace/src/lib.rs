@@ -23,14 +23,8 @@ pub mod sync;
 pub mod update;
 
 mod context;
-#[cfg(test)]
-mod fixture;
 mod working_copy;
 mod workspace;
-
-// The fixtures are also part of other crates' tests, so they use this crate's public name.
-#[cfg(test)]
-extern crate self as backlings_workspace;
 
 pub use context::{Context, new_judge};
 pub use working_copy::WorkingCopy;

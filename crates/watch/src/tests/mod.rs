@@ -1,8 +1,6 @@
 //! A model test of the learner's place. It plays random work through a session and the commands'
 //! functions, and checks after each step that they agree and that nothing is lost.
 
-#[path = "../../../workspace/src/fixture/learner.rs"]
-mod learner;
 mod on_demand;
 mod watching;
 
@@ -15,9 +13,9 @@ use backlings_progress::{Direction, OperationKind, Store};
 use backlings_study::{Sequence, current_names, follow_sequence};
 use backlings_workspace::{planning, rewind, setup};
 use seeded::Rng;
+use test_support::learner::{Learner, OWN_MARK, PARTS, STAGES};
 
 use crate::keybindings::Key;
-use learner::{Learner, OWN_MARK, PARTS, STAGES};
 use watching::Watching;
 
 const EXERCISES: [&str; 4] = ["one", "two", "plain", "three"];

@@ -7,8 +7,8 @@ use backlings_course::FULL_ROADMAP;
 use backlings_workspace::setup::{self, Extent, InitOptions};
 use backlings_workspace::update;
 use seeded::Rng;
+use test_support::learner::{Learner, SHORT_ROADMAP};
 
-use super::learner::{Learner, SHORT_ROADMAP};
 use super::{EXERCISES, Model, Step};
 
 /// Short cases are enough, because most exercises have arrived by their end.

@@ -9,8 +9,8 @@ use backlings_progress::{Progress, Store};
 use backlings_study::exercise_to_resume;
 use backlings_ui::{Size, Style};
 use backlings_workspace::{answers, setup};
+use test_support::learner::{Learner, PARTS};
 
-use super::learner::{Learner, PARTS};
 use crate::effects::mode::Mode;
 use crate::effects::reload;
 use crate::exercise_list::ExerciseList;

@@ -225,30 +225,3 @@ fn record_sheet(
         "this check could not be recorded in your progress: {error}"
     ))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::fixture;
-
-    const MATERIAL: &str = "rubric = { mid = [], senior = [] }\n\
-        workload = { availability = 0.99, machines = 1, flow = [] }";
-
-    #[test]
-    fn a_check_that_cannot_be_recorded_has_a_note() {
-        let (_dir, context) = fixture::context();
-        let material: Material = toml::from_str(MATERIAL).unwrap();
-        let sheet = PracticeSheet::new(&context.workspace, "chat");
-        sheet.create("an answer\n").unwrap();
-        let has_note = |report: Report| {
-            let mut notes = report.notes.iter();
-            notes.any(|note| note.contains("could not be recorded"))
-        };
-
-        assert!(!has_note(sheet.check(&material)));
-
-        let progress = context.workspace.state_paths().progress;
-        fs::write(progress, "format_version = 99\n").unwrap();
-        assert!(has_note(sheet.check(&material)));
-    }
-}

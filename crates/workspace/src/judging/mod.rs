@@ -8,8 +8,6 @@ mod recheck;
 mod record;
 mod revisions;
 mod test_filter;
-#[cfg(test)]
-mod tests;
 mod waiting;
 
 pub use check_selection::{CheckSelection, narrow_check};

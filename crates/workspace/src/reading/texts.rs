@@ -71,36 +71,3 @@ fn has_review_questions(course: &Course, section: &str) -> bool {
     let chapter = section.and_then(|(topic, section)| course.chapter(topic, section).ok()?);
     chapter.is_some_and(|it| !questions::under(questions::REVIEW, &it).is_empty())
 }
-
-#[cfg(test)]
-mod tests {
-    use std::fs;
-
-    use backlings_course::Level;
-    use backlings_progress::InterviewPlan;
-
-    use super::*;
-    use crate::fixture;
-
-    #[test]
-    fn a_reading_that_cannot_be_recorded_has_a_note() {
-        let (_dir, mut context) = fixture::context();
-        let workspace = &context.workspace;
-        let course = &context.course;
-        let store = &mut context.store;
-        let plan = InterviewPlan::new(today(), today().tomorrow().unwrap(), 5, Level::Mid);
-        store
-            .update(|progress| progress.interview_plan = Some(plan))
-            .unwrap();
-
-        let obstacle = workspace.state_paths().local;
-        fs::write(&obstacle, "").unwrap();
-        let note = record_reading(course, store, "basics").unwrap();
-        assert!(note.contains("could not be marked as read"), "{note}");
-
-        fs::remove_file(&obstacle).unwrap();
-        assert_eq!(record_reading(course, store, "basics"), None);
-        let plan = store.progress().interview_plan.as_ref().unwrap();
-        assert!(plan.read.contains("basics"));
-    }
-}

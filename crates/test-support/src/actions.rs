@@ -1,8 +1,4 @@
-//! Tests what verdicts, takes and resets do to the learner's place.
-
-mod current_part;
-mod next_step;
-mod waits;
+//! What a [`Learner`] does with commands, and what the reports then say.
 
 use std::process::Command;
 
@@ -10,39 +6,39 @@ use backlings_judge::StageScope;
 use backlings_progress::{Direction, OperationKind};
 use backlings_study::passed_parts;
 use backlings_study::skills::Outcome;
+use backlings_workspace::judging::Occasion;
+use backlings_workspace::projects::ProjectCode;
+use backlings_workspace::{export, planning};
 
-use super::Occasion;
-use crate::fixture::learner::{Learner, OWN_MARK, PARTS};
-use crate::projects::ProjectCode;
-use crate::{export, planning};
+use crate::learner::{Learner, OWN_MARK, PARTS};
 
 impl Learner {
     /// Tests the code as `backlings run` does.
-    fn run(&mut self, name: &str) {
+    pub fn run(&mut self, name: &str) {
         let verdict = self.verdict(name, &StageScope::All);
         self.record(&verdict, Occasion::Attempt);
     }
 
     /// Tests the code as a save in watch mode does.
-    fn save(&mut self, name: &str) {
+    pub fn save(&mut self, name: &str) {
         let verdict = self.verdict(name, &StageScope::OwnTests);
         self.record(&verdict, Occasion::Change);
     }
 
-    fn pass(&mut self, name: &str) {
+    pub fn pass(&mut self, name: &str) {
         self.write_parts(name, PARTS);
         self.run(name);
         assert!(self.progress().is_done(name));
     }
 
-    fn wait(&mut self, stage: &str) {
+    pub fn wait(&mut self, stage: &str) {
         self.write_parts(stage, PARTS);
         self.save(stage);
         assert!(self.progress().is_waiting(stage));
     }
 
     /// Takes a stage's starting code.
-    fn join(&mut self, stage: &str) {
+    pub fn join(&mut self, stage: &str) {
         let (copy, store) = self.editing(stage);
         let project = ProjectCode::edited_in(copy).unwrap();
         let language = project.starting_language(store.progress());
@@ -51,29 +47,29 @@ impl Learner {
             .unwrap();
     }
 
-    fn go_to(&mut self, name: &str) {
+    pub fn go_to(&mut self, name: &str) {
         let store = &mut self.context.store;
         store.browse(|progress| progress.set_current(name)).unwrap();
     }
 
-    fn undo(&mut self) -> String {
+    pub fn undo(&mut self) -> String {
         self.reverse(Direction::Undo).unwrap()
     }
 
-    fn redo(&mut self) -> String {
+    pub fn redo(&mut self) -> String {
         self.reverse(Direction::Redo).unwrap()
     }
 
-    fn passed_parts(&self, name: &str) -> usize {
+    pub fn passed_parts(&self, name: &str) -> usize {
         passed_parts(&self.context.store, self.exercise(name))
     }
 
-    fn is_solved_unaided(&self, name: &str) -> bool {
+    pub fn is_solved_unaided(&self, name: &str) -> bool {
         let activity = self.context.activity().unwrap();
         Outcome::of(self.progress(), &activity, self.exercise(name)) == Outcome::Alone
     }
 
-    fn unfinished(&self) -> Vec<String> {
+    pub fn unfinished(&self) -> Vec<String> {
         let unfinished = planning::unfinished(&self.context).unwrap();
         Vec::from_iter(
             unfinished
@@ -84,7 +80,7 @@ impl Learner {
 
     /// Exports the project's history, and returns the subjects of the commits that add the learner's
     /// own lines. Returns `None` if Git is missing.
-    fn own_commits(&self) -> Option<String> {
+    pub fn own_commits(&self) -> Option<String> {
         Command::new("git").arg("--version").output().ok()?;
 
         let dir = tempfile::tempdir_in(self.dir.path()).unwrap();

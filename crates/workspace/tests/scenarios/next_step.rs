@@ -1,9 +1,8 @@
 //! The learner's place after a stage or an exercise has become pending again.
 
 use backlings_study::exercise_to_resume;
-
-use super::*;
-use crate::rewind;
+use backlings_workspace::{planning, rewind};
+use test_support::learner::{Learner, PARTS};
 
 #[test]
 fn a_reset_leads_back_to_the_stage_that_the_current_one_needs() {
@@ -39,7 +38,7 @@ fn a_learner_who_left_off_at_a_blocked_stage_resumes_at_the_one_that_it_needs() 
 
     let course = &learner.context.course;
     let context = &learner.context;
-    let agenda = crate::planning::agenda(&context.workspace, course, &context.store).unwrap();
+    let agenda = planning::agenda(&context.workspace, course, &context.store).unwrap();
     assert_eq!(agenda.week().unwrap().next_exercise(), Some("one"));
     assert_eq!(
         exercise_to_resume(course, learner.progress()).unwrap(),

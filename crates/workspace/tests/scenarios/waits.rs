@@ -1,6 +1,7 @@
 //! Stages that are waiting for their check.
 
-use super::*;
+use backlings_workspace::planning;
+use test_support::learner::{Learner, PARTS};
 
 fn waiting_at_second_stage() -> Learner {
     let mut learner = Learner::new();

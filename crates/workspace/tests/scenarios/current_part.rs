@@ -1,7 +1,7 @@
 //! The current part, and what undoing a take does to it.
 
-use super::*;
-use crate::rewind;
+use backlings_workspace::rewind;
+use test_support::learner::{Learner, OWN_MARK, PARTS};
 
 /// Returns a learner whose own code has passed the first part, and the reference the second.
 fn with_taken_part() -> Learner {
