@@ -26,7 +26,8 @@ fn port_8000_maps_to_the_shop() {
             |port| (port.published, port.target, port.tcp) == (8000, 8080, true)
                 && ["127.0.0.1", "0.0.0.0"].contains(&port.address.to_string().as_str())
         ),
-        "connecting to 127.0.0.1:8000: expected to reach port 8080 of `shop`, got these published ports: {ports:?}"
+        "{}",
+        about_ports(format!("connecting to 127.0.0.1:8000: expected to reach port 8080 of `shop`, got these published ports: {ports:?}"))
     );
 }
 
@@ -38,12 +39,13 @@ fn nothing_else_is_published() {
                 service.name == "shop"
                     && (port.published, port.target, port.tcp) == (8000, 8080, true)
                     && port.address.is_loopback(),
-                "published ports: expected only 127.0.0.1:8000:8080/tcp for `shop`, got {}:{}:{}/{} for `{}`",
+                "{}",
+                about_ports(format!("published ports: expected only 127.0.0.1:8000:8080/tcp for `shop`, got {}:{}:{}/{} for `{}`",
                 port.address,
                 port.published,
                 port.target,
                 if port.tcp { "tcp" } else { "udp" },
-                service.name
+                service.name))
             );
         }
     }
@@ -162,6 +164,10 @@ fn project() -> Project {
             &[("DB_PASSWORD", PASSWORD)],
         ),
     )
+}
+
+fn about_ports(message: String) -> String {
+    learner_files::blame_key("compose.yaml", "ports", message)
 }
 
 fn service(name: &str) -> Service {

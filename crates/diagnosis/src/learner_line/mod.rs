@@ -1,30 +1,26 @@
 //! Finds the learner's line for a failure that has no stack trace.
 //!
-//! The simulators report errors as the real tools do, with a field's path, a resource's address or
-//! the offending value. Hints are matched by those messages, so they can't contain line numbers that
-//! differ between learners.
+//! The kit reports the place of an error that it words. The searches here are for the rest: the errors of real
+//! tools and parsers, and a test's own assertions.
 
-mod dockerfile;
+mod ignored_key;
 mod relocate;
 mod search;
 mod sql;
 mod terraform;
 mod warnings;
-mod yaml;
-mod yaml_tree;
 
 pub use relocate::relocate_failure;
 pub use warnings::{is_suspicious_warning, is_unused_function};
 
 use backlings_course::{Exercise, File};
-use backlings_judge::markers::UNKNOWN_KEY;
-use backlings_judge::{Failure, Frame, Location, Sources, Trace, TraceKind, Verdict};
+use backlings_judge::{Failure, FailureKind, Frame, Location, Sources, Trace, TraceKind, Verdict};
 
 use search::{Line, Text};
 use warnings::telling_warning;
 
-/// The files that the simulators read, apart from Dockerfiles.
-const CONFIGURATION: [&str; 5] = [".yaml", ".yml", ".json", ".tf", ".tfvars"];
+/// How the names of the files that the simulators read end.
+const CONFIGURATION: [&str; 6] = [".yaml", ".yml", ".json", ".tf", ".tfvars", "Dockerfile"];
 const CODE: [&str; 3] = [".rs", ".py", ".go"];
 /// An error is described within this many bytes. Any more are data.
 const MAX_MESSAGE_BYTES: usize = 4096;
@@ -46,7 +42,7 @@ pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut V
 
     let is_data = |file: &&File| !exercise.edits_project() && !has_extension(&file.name, &CODE);
     let texts = Vec::from_iter(files.iter().filter(is_data).map(Text::new));
-    let ignored_key = ignored_key(&verdict.notes, &texts);
+    let ignored_key = ignored_key::find(&verdict.notes, &texts);
     let values = if exercise.lab_server().is_some() {
         Values::Observed
     } else {
@@ -58,12 +54,11 @@ pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut V
             continue;
         }
 
-        let panic = failure
-            .location
-            .as_ref()
-            .and_then(|it| frame_at(it, &dir, files));
-        let frame =
-            panic.or_else(|| Some(find(failure, &texts, values).or(ignored_key)?.frame(&dir)));
+        let reported = failure.facts.place.as_ref().map(|it| it.under(&dir));
+        let mut locations = failure.location.iter().chain(&reported);
+        let frame = locations
+            .find_map(|location| frame_at(location, &dir, files))
+            .or_else(|| Some(find(failure, &texts, values).or(ignored_key)?.frame(&dir)));
         let trace = frame.map(|frame| Trace {
             kind: TraceKind::Error,
             // The failure's message says what went wrong.
@@ -72,12 +67,6 @@ pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut V
         });
         failure.trace = trace.or_else(|| warning.clone()).map(Box::new);
     }
-}
-
-/// Finds a misspelled key, which some formats ignore, so that only a note reports it.
-fn ignored_key<'t>(notes: &[String], texts: &'t [Text]) -> Option<Line<'t>> {
-    let note = notes.iter().find(|note| note.contains(UNKNOWN_KEY))?;
-    yaml::find(note, &Vec::from_iter(texts))
 }
 
 /// Returns the frame for a location, if that is in one of the learner's `files` in `dir`.
@@ -100,23 +89,21 @@ fn find<'t>(failure: &Failure, texts: &'t [Text], values: Values) -> Option<Line
         return Some(sql::rejected_name(message, line).unwrap_or(line));
     }
 
-    let is_configuration =
-        |text: &&Text| has_extension(&text.name, &CONFIGURATION) || text.name == dockerfile::NAME;
+    let is_configuration = |text: &&Text| has_extension(&text.name, &CONFIGURATION);
     let mut texts = Vec::from_iter(texts.iter().filter(is_configuration));
     let is_named = |text: &&Text| message.contains(&format!("{}: ", text.name));
     if texts.iter().any(is_named) {
         texts.retain(is_named);
     }
 
-    if let Some(line) = search::syntax_error(message, &texts) {
-        return Some(yaml::duplicate_key(message, line).unwrap_or(line));
-    }
-
-    let line = dockerfile::find(message, &texts)
-        .or_else(|| terraform::find(message, &texts))
-        .or_else(|| yaml::find(message, &texts));
+    let line = search::syntax_error(message, &texts).or_else(|| terraform::find(message, &texts));
     if line.is_some() || values == Values::Observed {
         return line;
+    }
+
+    // After its first line, a simulator's limitation only has advice.
+    if failure.is(FailureKind::Unsupported) {
+        return search::offending_value(message.lines().next()?, &texts);
     }
     search::offending_value(message, &texts)
 }

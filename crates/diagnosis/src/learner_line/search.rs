@@ -9,15 +9,14 @@ use backlings_judge::markers;
 /// No answer is longer, and the limits keep a huge file from slowing down a save.
 const MAX_LINES: usize = 5_000;
 const MAX_LINE_CHARS: usize = 500;
-const MAX_PARSED_BYTES: usize = 32 << 10;
 /// How many of a message's values are looked up.
 pub(super) const MAX_TERMS: usize = 16;
+/// What follows one of these is a suggestion or a requirement, as opposed to the learner's text.
+const ASIDES: [&str; 5] = [" (", "; ", ", but the ", " needs ", " requires "];
 
 /// One of the learner's files.
 pub(super) struct Text {
     pub name: String,
-    /// The start of the file, for a parser.
-    pub source: String,
     lines: Vec<String>,
 }
 
@@ -34,7 +33,6 @@ impl Text {
         let lines = text.lines().take(MAX_LINES);
         Self {
             name: file.name.clone(),
-            source: text[..text.floor_char_boundary(MAX_PARSED_BYTES)].replace("\r\n", "\n"),
             lines: lines
                 .map(|line| format!("{line:.MAX_LINE_CHARS$}"))
                 .collect(),
@@ -76,14 +74,14 @@ impl Line<'_> {
 }
 
 /// Returns whether `term` appears in `text`, and not just as a part of a longer name.
-pub(super) fn has_term(text: &str, term: &str) -> bool {
+fn has_term(text: &str, term: &str) -> bool {
     let is_in_name = |it: char| it.is_alphanumeric() || matches!(it, '_' | '-');
     text.match_indices(term).any(|(start, _)| {
         !text[..start].ends_with(is_in_name) && !text[start + term.len()..].starts_with(is_in_name)
     })
 }
 
-pub(super) fn leading_number(text: &str) -> Option<usize> {
+fn leading_number(text: &str) -> Option<usize> {
     text.split(|it: char| !it.is_ascii_digit())
         .next()?
         .parse()
@@ -97,22 +95,17 @@ pub(super) fn named_line<'t>(message: &str, text: &'t Text) -> Option<Line<'t>> 
             return None;
         }
         let rest = &message[start + name.len()..];
-        let number = [markers::LINE_REFERENCE, ": line ", ":"]
+        let number = [", line ", ": line ", ":"]
             .iter()
             .find_map(|it| rest.strip_prefix(it))?;
         text.line(leading_number(number)?)
     })
 }
 
-/// Finds a parser's `at line 3`. Of several files, the line is in the one that the message quotes.
+/// Finds a parser's `at line 3`. It doesn't say in which file, so only one may have that line.
 pub(super) fn syntax_error<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
     let number = leading_number(message.split_once(" at line ")?.1)?;
-    let lines = texts.iter().filter_map(|text| text.line(number));
-    let is_quoted = |line: &Line<'_>| {
-        let quotation = format!("{number} | {}", line.text);
-        message.lines().any(|it| it.trim() == quotation.trim())
-    };
-    only(lines.clone()).or_else(|| only(lines.filter(is_quoted)))
+    only(texts.iter().filter_map(|text| text.line(number)))
 }
 
 /// Returns the names and values that an error quotes from the learner's file.
@@ -142,7 +135,7 @@ pub(super) fn bare_terms(error: &str) -> Vec<&str> {
 }
 
 fn without_suggestion(error: &str) -> &str {
-    let end = markers::SUGGESTIONS
+    let end = ASIDES
         .iter()
         .filter_map(|it| error.find(it))
         .min();
@@ -151,9 +144,6 @@ fn without_suggestion(error: &str) -> &str {
 
 /// Finds the value that a message's last complaint is about, if only one line has it.
 pub(super) fn offending_value<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
-    let (message, _) = message
-        .split_once(markers::SIMULATOR_LIMITATION)
-        .unwrap_or((message, ""));
     // Indented lines list events, most of which are fine.
     let is_complaint = |line: &&str| !line.starts_with(' ') || line.to_lowercase().contains("fail");
     let complaint = message.lines().rfind(is_complaint)?;

@@ -68,11 +68,10 @@ impl Cluster {
         if output.succeeded() {
             return Ok(());
         }
-        Err(format!(
-            "`{}` failed\n{}",
-            output.command,
-            output.stderr.trim_end()
-        ))
+
+        let error = output.stderr.trim_end();
+        simkit::kubectl::blame(source, error);
+        Err(format!("`{}` failed\n{error}", output.command))
     }
 
     /// Waits until nothing changes anymore, and returns the result.

@@ -20,7 +20,8 @@ pub(crate) const TIME_LIMIT: Duration = Duration::from_secs(60);
 pub(crate) fn wait_for<T>(what: &str, check: impl FnMut() -> Option<T>) -> T {
     let Some(value) = subprocess::poll_for(what, TIME_LIMIT, check) else {
         let seconds = TIME_LIMIT.as_secs();
-        panic!("timed out after {seconds} s. While testing: waiting for {what}");
+        let message = format!("timed out after {seconds} s. While testing: waiting for {what}");
+        panic!("{}", test_events::Kind::Timeout.of(message));
     };
     value
 }

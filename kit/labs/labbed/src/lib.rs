@@ -31,6 +31,7 @@ use std::time::Duration;
 use std::{env, thread};
 
 use blackbox::ServerUrl;
+use test_events::Facts;
 
 pub use connection::{Connection, Outcome, SqlError};
 pub use database::{Call, Database};
@@ -46,10 +47,11 @@ const TIME_LIMIT: Duration = Duration::from_secs(4);
 #[track_caller]
 pub fn same(what: &str, got: impl Display, expected: impl Display) {
     let (got, expected) = (got.to_string(), expected.to_string());
-    assert!(
-        got == expected,
-        "{what}\nexpected: {expected}\ngot:      {got}"
-    );
+    if got != expected {
+        let message = format!("{what}\nexpected: {expected}\ngot:      {got}");
+        Facts::about(&message).comparison(&expected, &got).report();
+        panic!("{message}");
+    }
 }
 
 fn url(variable: &str) -> String {

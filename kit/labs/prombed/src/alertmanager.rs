@@ -142,17 +142,16 @@ impl Alertmanager {
 
         let receivers = self.config.receivers(alert);
         let webhooks = Vec::from_iter(receivers.iter().flat_map(|it| self.config.webhooks(it)));
-        assert!(
-            webhooks.iter().any(|webhook| webhook == url),
-            "Alertmanager routes {alert} to the receiver {}\nexpected: a webhook to {url}\n\
-             actual:   {}",
-            receivers.join(" and "),
-            if webhooks.is_empty() {
+        if !webhooks.iter().any(|webhook| webhook == url) {
+            let receivers = receivers.join(" and ");
+            let problem = format!("Alertmanager routes {alert} to the receiver {receivers}");
+            let actual = if webhooks.is_empty() {
                 "no webhook".into()
             } else {
                 format!("a webhook to {}", webhooks.join(" and "))
-            }
-        );
+            };
+            panic!("{}", toolbed::mismatch(&problem, format!("a webhook to {url}"), actual));
+        }
 
         self.server.wait_for(&format!("send {alert} to {url}"), || {
             self.network.has_delivered(alert, url).then_some(())

@@ -1,7 +1,7 @@
 //! Parses a configuration file, and rejects the keys that could reach a real system.
 
 use serde_json::Value;
-use simkit::yaml::{self, Dialect};
+use simkit::yaml::{self, Dialect, Node};
 
 /// The keys that are allowed below each key, where `""` is the top level. What is below any other
 /// key is data, such as labels.
@@ -12,28 +12,36 @@ pub(crate) type AllowedKeys = [(&'static str, &'static str)];
 pub(crate) fn parse(file: &str, text: &str, allowed: &AllowedKeys) -> Result<Value, String> {
     let document =
         yaml::parse(text, Dialect::Merging).map_err(|error| format!("{file}: {error}"))?;
-    check_keys(&document, "", allowed).map_err(|error| format!("{file}: {error}"))?;
+    let root = Node::root(&document, text);
+    check_keys(&root, "", allowed).map_err(|error| format!("{file}: {error}"))?;
     Ok(document)
 }
 
-fn check_keys(value: &Value, parent: &str, allowed: &AllowedKeys) -> Result<(), String> {
+fn check_keys(node: &Node, parent: &str, allowed: &AllowedKeys) -> Result<(), String> {
     let Some((_, known)) = allowed.iter().find(|(name, _)| *name == parent) else {
         return Ok(());
     };
+    if node.value.is_array() {
+        let mut items = node.items().into_iter().flatten();
+        return items.try_for_each(|item| check_keys(&item, parent, allowed));
+    }
 
-    for (key, child) in yaml::list(value).into_iter().flat_map(yaml::entries) {
+    for (key, _) in yaml::entries(node.value) {
+        let child = node.at(key);
         if !yaml::among(key, known) {
             let place = match parent {
                 "" => "the top level".into(),
                 _ => format!("`{parent}`"),
             };
             let known = Vec::from_iter(known.split_whitespace()).join(", ");
-            return Err(format!(
+            let error = format!(
                 "{place} has the key `{key}`, which is misspelled, misplaced or not supported here.\n\
                  To keep away from real systems, this lab only allows these keys there: {known}."
-            ));
+            );
+            child.blame(&error);
+            return Err(error);
         }
-        check_keys(child, key, allowed)?;
+        check_keys(&child, key, allowed)?;
     }
     Ok(())
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 use subprocess::{Port, poll_for};
+use test_events::Kind;
 use toolbed::{Process, Tool, variable};
 
 use crate::http::{self, Response};
@@ -115,11 +116,11 @@ impl Server {
             check()
         });
         result.unwrap_or_else(|| {
-            self.fail(&format!(
+            self.fail(&Kind::Timeout.of(format!(
                 "timed out after {} s, waiting for {} to {goal}",
                 PATIENCE.as_secs(),
                 self.name
-            ))
+            )))
         })
     }
 

@@ -37,11 +37,10 @@ impl Stack {
         self.prometheus.expect_alertmanager();
 
         let alert = self.alertmanager.wait_for_alert(expected.name());
-        assert!(
-            alert.includes(expected),
-            "Alertmanager receives the alert with the wrong labels\nexpected: {expected}\n\
-             actual:   {alert}"
-        );
+        if !alert.includes(expected) {
+            let problem = "Alertmanager receives the alert with the wrong labels";
+            panic!("{}", toolbed::mismatch(problem, expected, &alert));
+        }
         self.alertmanager.expect_delivery(&alert, url);
     }
 }

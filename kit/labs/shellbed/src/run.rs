@@ -6,6 +6,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use subprocess::{PATIENCE, poll, poll_for};
+use test_events::{Facts, Kind};
 
 use crate::group::{Capture, Group};
 use crate::shell::{quote, write};
@@ -16,6 +17,8 @@ const GRACE_PERIOD: Duration = Duration::from_millis(300);
 /// The time limit for a script that looks for processes, because `lsof` inspects every process on
 /// the machine.
 const SEARCH_LIMIT: Duration = Duration::from_secs(60);
+const EXPECTED: &str = "expected: ";
+const ACTUAL: &str = "actual:   ";
 const SHOWN_LINES: usize = 6;
 const SHOWN_COLUMNS: usize = 200;
 
@@ -92,12 +95,19 @@ impl Shell {
                 excerpt(&Vec::from_iter(refusals.lines()), 0, "")
             );
         }
-        assert!(!is_flooded(), "{command} doesn't stop writing");
+        if is_flooded() {
+            let message = format!("{command} doesn't stop writing");
+            Facts::about(&message).ends_run().report();
+            panic!("{message}");
+        }
         let Some(exit) = exit.flatten() else {
-            let (seconds, situation) = (limit.as_secs(), &self.situation);
-            panic!(
-                "timed out after {seconds} s. Does the script loop or wait forever? While testing: {command}\n{situation}"
+            let (seconds, input) = (limit.as_secs(), format!("{command}\n{}", self.situation));
+            let message = format!(
+                "timed out after {seconds} s. Does the script loop or wait forever? While testing: {input}"
             );
+            let facts = Facts::about(&message).kind(Kind::Timeout);
+            facts.input(input.trim_end()).ends_run().report();
+            panic!("{message}");
         };
         if script_args.is_some() && blocked::write_in(&stderr.text(), &self.root).is_some() {
             learner_files::note(&format!("{}: {}", self.script, blocked::EXPLANATION));
@@ -199,10 +209,8 @@ impl Run<'_> {
     #[track_caller]
     pub fn exits_with(&self, status: i32) -> &Self {
         if self.status != status {
-            self.report(&format!(
-                "has the wrong exit status\nexpected: {status}\nactual:   {}",
-                self.status
-            ));
+            let problem = Kind::WrongStatus.of("has the wrong exit status".into());
+            self.report(&problem, Some([status, self.status].map(|it| it.to_string())));
         }
         self
     }
@@ -210,10 +218,11 @@ impl Run<'_> {
     /// Expects any exit status other than 0.
     #[track_caller]
     pub fn fails(&self) -> &Self {
-        self.require(
-            self.status != 0,
-            "exited with status 0, but should have failed",
-        )
+        if self.status == 0 {
+            let problem = Kind::Exit.of("exited with status 0, but should have failed".into());
+            self.report(&problem, None);
+        }
+        self
     }
 
     /// Expects two values to have the same text. `problem` continues a sentence about the command.
@@ -230,15 +239,22 @@ impl Run<'_> {
     /// Expects a condition to hold. `problem` continues a sentence about the command.
     #[track_caller]
     pub fn require(&self, condition: bool, problem: &str) -> &Self {
+        if !condition {
+            self.report(&self.with_status(problem), None);
+        }
+        self
+    }
+
+    fn with_status(&self, problem: &str) -> String {
         match self.status {
-            _ if condition => self,
-            0 => self.report(problem),
-            status => self.report(&format!("exited with status {status} and {problem}")),
+            0 => problem.into(),
+            status => Kind::Exit.of(format!("exited with status {status} and ")) + problem,
         }
     }
 
+    /// Fails with a `problem`, and the expected and the actual value if there are any.
     #[track_caller]
-    fn report(&self, problem: &str) -> ! {
+    fn report(&self, problem: &str, values: Option<[String; 2]>) -> ! {
         // Errors are worded differently on each system, so they stay out of the message that
         // identifies a known mistake.
         if !self.stderr.trim().is_empty() {
@@ -251,14 +267,23 @@ impl Run<'_> {
                 )
             );
         }
-        let message = match blocked::write_in(&self.stderr, &self.shell.root) {
+        let headline = match blocked::write_in(&self.stderr, &self.shell.root) {
             Some(error) => format!(
-                "`{}` was blocked from writing outside its own directories\n{error}\nIt then {problem}\n",
+                "`{}` was blocked from writing outside its own directories\n{error}\nIt then {problem}",
                 self.command
             ),
-            None => format!("`{}` {problem}\n", self.command),
+            None => format!("`{}` {problem}", self.command),
         };
-        self.fail((self.shell.with_labels(&message) + &self.shell.situation).trim_end())
+        let headline = self.shell.with_labels(&headline);
+
+        let mut message = headline.clone();
+        if let Some(values) = values {
+            let [expected, actual] = values.map(|value| self.shell.with_labels(&value));
+            message += &format!("\n{EXPECTED}{expected}\n{ACTUAL}{actual}");
+            let facts = Facts::about(&message).input(&headline);
+            facts.comparison(&expected, &actual).report();
+        }
+        self.fail(format!("{message}\n{}", self.shell.situation).trim_end())
     }
 
     #[track_caller]
@@ -281,20 +306,19 @@ impl Run<'_> {
 
     #[track_caller]
     fn compare(&self, problem: &str, expected: &[String], actual: &[String]) -> &Self {
+        if expected == actual {
+            return self;
+        }
+
         let same = expected
             .iter()
             .zip(actual)
             .take_while(|(a, b)| a == b)
             .count();
         let start = if same < SHOWN_LINES { 0 } else { same };
-        let results = [
-            excerpt(expected, start, "expected: "),
-            excerpt(actual, start, "actual:   "),
-        ];
-        self.require(
-            expected == actual,
-            &format!("{problem}\n{}", results.join("\n")),
-        )
+        let values = [(expected, EXPECTED), (actual, ACTUAL)]
+            .map(|(lines, heading)| excerpt(lines, start, heading).split_off(heading.len()));
+        self.report(&self.with_status(problem), Some(values))
     }
 }
 

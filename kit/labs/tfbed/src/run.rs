@@ -72,9 +72,7 @@ impl Run {
         let object = self.object(kind, name);
         let actual = &object.settings[setting];
         if actual != expected {
-            let problem = format!(
-                "{object} has the wrong {setting}\nexpected: {expected}\nactual:   {actual}"
-            );
+            let problem = mismatch(&format!("{object} has the wrong {setting}"), expected, actual);
             self.fail(&problem, &topic_of(object));
         }
     }
@@ -90,9 +88,7 @@ impl Run {
         for (setting, expected) in &before.settings {
             let actual = &after.settings[setting];
             if actual != expected {
-                let problem = format!(
-                    "{before} no longer has the same {setting}\nexpected: {expected}\nactual:   {actual}"
-                );
+                let problem = mismatch(&format!("{before} no longer has the same {setting}"), expected, actual);
                 self.fail(&problem, &topic_of(before));
             }
         }
@@ -118,7 +114,7 @@ impl Run {
     fn report_failure(&self, topic: Option<&str>) -> ! {
         let headline = match excerpt::first_cause(&self.stderr) {
             Some(cause) => format!("{} failed: {cause}", self.command),
-            None => format!("{} exited with status {}", self.command, self.status),
+            None => test_events::Kind::Exit.of(format!("{} exited with status {}", self.command, self.status)),
         };
         self.report(&headline, topic)
     }
@@ -139,6 +135,12 @@ impl Run {
         }
         panic!("{}", excerpt::without_ids(&message));
     }
+}
+
+/// Words a wrong setting as [`Run::report`] will show it.
+fn mismatch(problem: &str, expected: &str, actual: &str) -> String {
+    let [problem, expected, actual] = [problem, expected, actual].map(excerpt::without_ids);
+    toolbed::mismatch(&problem, expected, actual)
 }
 
 /// Returns the text by which a plan identifies an existing object.

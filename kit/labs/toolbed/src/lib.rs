@@ -28,6 +28,7 @@
 //! If a tool can't be run or is killed, or a [`Process`] ends, the verdict is an environment error.
 
 mod isolation;
+mod mismatch;
 mod process;
 mod serve;
 #[cfg(all(test, unix))]
@@ -37,6 +38,7 @@ mod wrapper;
 
 pub use process::Process;
 pub use serve::{Terminal, serve};
+pub use mismatch::mismatch;
 pub use test_events::running as announce;
 pub use tool::{Output, Tool};
 

@@ -13,12 +13,13 @@
 //! file, so call these functions from `tests.rs` or a file next to it.
 //!
 //! Tests shouldn't silently skip anything that the learner wrote. [`read_queries`] and [`Layout`]
-//! find such text, and [`note`] reports it.
+//! find such text, and [`note`] reports it. A [`Place`] tells backlings which line an error is about.
 
 mod encoding;
 mod keys;
 mod notes;
 mod openapi;
+mod place;
 mod queries;
 mod sql;
 mod sql_errors;
@@ -34,6 +35,7 @@ pub use encoding::{decode, decode_lossy};
 pub use keys::Layout;
 pub use notes::{note, note_table};
 pub use openapi::{OPENAPI, OPENAPI_SCHEMA};
+pub use place::{Place, blame_key, line_at};
 pub use queries::{Queries, SCRATCH, read_queries};
 pub use sql::{Sql, Token};
 pub use table::table;
@@ -44,10 +46,12 @@ pub use table::table;
 /// Panics if the file can't be read, or [`decode`] rejects it.
 #[track_caller]
 pub fn read(name: &str) -> &'static str {
-    match decode(name, read_bytes(name)) {
+    let text: &str = match decode(name, read_bytes(name)) {
         Ok(text) => text.leak(),
         Err(message) => panic!("{message}"),
-    }
+    };
+    place::remember(name, text);
+    text
 }
 
 /// Returns the contents of one of the learner's files. Each file is read only once, so all tests

@@ -101,10 +101,10 @@ impl Aws {
             .last_mut()
             .map(|(name, calls)| {
                 *calls += 1;
-                assert!(
-                    *calls <= MOST_CALLS,
-                    "{name} made more than {MOST_CALLS} calls for one event"
-                );
+                if *calls > MOST_CALLS {
+                    let message = format!("{name} made more than {MOST_CALLS} calls for one event");
+                    panic!("{}", test_events::Kind::WorkLimit.of(message));
+                }
                 name.clone()
             });
         let Some(caller) = caller else {

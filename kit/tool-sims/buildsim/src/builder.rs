@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use learner_files::{Place, line_at};
 use parse_dockerfile::{Instruction, Stage};
 use simkit::note;
 
@@ -56,11 +57,14 @@ impl Builder {
         }
         let globals = dockerfile::globals(&parsed)?;
         let stages: Vec<Stage> = parsed.stages().collect();
+        let is_rebuild = !self.layers.is_empty();
         let mut job = Job {
             builder: self,
             context,
             build: Build::default(),
             text: &text,
+            file: Place::in_text(dockerfile, 1),
+            first_miss: None,
             stages: &stages,
             globals,
             images: BTreeMap::new(),
@@ -75,6 +79,14 @@ impl Builder {
                     "the stage `{from}`, because the final stage doesn't use it"
                 ));
             }
+        }
+
+        // A test that complains about a slow rebuild quotes the step that caused it.
+        if is_rebuild
+            && job.build.compiled_dependencies.is_some()
+            && let Some(place) = &job.first_miss
+        {
+            place.blame(&job.build.ran[0]);
         }
         Ok(Build { image, ..job.build })
     }
@@ -104,6 +116,10 @@ pub(crate) struct Job<'j, 'text> {
     pub context: &'j Context,
     pub build: Build,
     text: &'j str,
+    /// The Dockerfile's first line, if it is the learner's.
+    file: Option<Place>,
+    /// The line of the first step that wasn't cached.
+    first_miss: Option<Place>,
     stages: &'j [Stage<'text, 'j>],
     globals: Vars,
     /// The images by stage index. An entry is `None` while its stage is being built.
@@ -156,11 +172,28 @@ impl Job<'_, '_> {
         image.cmd_is_inherited = true;
         for instruction in stage.instructions {
             let step = dockerfile::describe(self.text, instruction);
+            let place = self.place_of(instruction);
             self.step(&mut image, instruction, &step)
-                .map_err(|error| dockerfile::blame(error, instruction, &step))?;
+                .inspect_err(|error| error.blame(place.as_ref()))
+                .map_err(|error| dockerfile::in_step(error, instruction, &step))?;
+
+            if self.first_miss.is_none() && !self.build.ran.is_empty() {
+                self.first_miss.clone_from(&place);
+            }
+            match instruction {
+                Instruction::Entrypoint(_) => image.entrypoint_place = place,
+                Instruction::Cmd(_) => image.cmd_place = place,
+                Instruction::Healthcheck(_) => image.healthcheck_place = place,
+                _ => {}
+            }
         }
         self.images.insert(number, Some(image.clone()));
         Ok(image)
+    }
+
+    fn place_of(&self, instruction: &Instruction) -> Option<Place> {
+        let line = line_at(self.text, dockerfile::start(instruction)?);
+        Some(self.file.as_ref()?.on_line(line))
     }
 
     fn step(&mut self, image: &mut Image, instruction: &Instruction, step: &str) -> Result {

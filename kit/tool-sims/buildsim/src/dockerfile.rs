@@ -128,12 +128,14 @@ fn check_mount(text: &str) -> Result {
     Ok(())
 }
 
-/// Formats an instruction of the Dockerfile `text` on one line, for error messages.
-pub(crate) fn describe(text: &str, instruction: &Instruction) -> String {
+/// Returns the offset at which an instruction starts, if the simulator models it.
+pub(crate) fn start(instruction: &Instruction) -> Option<usize> {
     let keyword = match instruction {
         Instruction::Add(it) => &it.add,
         Instruction::Arg(it) => &it.arg,
+        Instruction::Cmd(it) => &it.cmd,
         Instruction::Copy(it) => &it.copy,
+        Instruction::Entrypoint(it) => &it.entrypoint,
         Instruction::Env(it) => &it.env,
         Instruction::Expose(it) => &it.expose,
         Instruction::Healthcheck(it) => &it.healthcheck,
@@ -143,9 +145,18 @@ pub(crate) fn describe(text: &str, instruction: &Instruction) -> String {
         Instruction::Stopsignal(it) => &it.stopsignal,
         Instruction::User(it) => &it.user,
         Instruction::Workdir(it) => &it.workdir,
-        _ => return "the image configuration".into(),
+        _ => return None,
     };
-    image_config::logical_line(&text[keyword.span.start..])
+    Some(keyword.span.start)
+}
+
+/// Formats an instruction of the Dockerfile `text` on one line, for error messages.
+pub(crate) fn describe(text: &str, instruction: &Instruction) -> String {
+    let is_command = matches!(instruction, Instruction::Cmd(_) | Instruction::Entrypoint(_));
+    let Some(start) = start(instruction).filter(|_| !is_command) else {
+        return "the image configuration".into();
+    };
+    image_config::logical_line(&text[start..])
         .split_whitespace()
         .collect::<Vec<_>>()
         .join(" ")
@@ -153,7 +164,7 @@ pub(crate) fn describe(text: &str, instruction: &Instruction) -> String {
 }
 
 /// Adds the step that failed to an error, and points out a comment at the end of that step.
-pub(crate) fn blame(error: Error, instruction: &Instruction, step: &str) -> Error {
+pub(crate) fn in_step(error: Error, instruction: &Instruction, step: &str) -> Error {
     // In a `RUN`, the shell removes the comment.
     if step.contains(" # ") && !matches!(instruction, Instruction::Run(_)) {
         let cause = "In a Dockerfile, `#` only starts a comment at the beginning of a line";

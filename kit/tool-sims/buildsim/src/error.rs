@@ -2,6 +2,11 @@
 
 use std::fmt;
 
+use learner_files::Place;
+
+/// Precedes each step during which an error happened, from the innermost.
+const STEP_LABEL: &str = "\n  in: ";
+
 /// The reason a simulation failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Error {
@@ -30,11 +35,20 @@ impl Error {
         }
     }
 
+    /// Reports the line that this error is about, unless it happened in a step, which has done so.
+    pub(crate) fn blame(&self, place: Option<&Place>) {
+        if let Some(place) = place
+            && !self.to_string().contains(STEP_LABEL)
+        {
+            place.blame(self);
+        }
+    }
+
     /// Adds the failing step to the message.
     pub(crate) fn at(self, step: &str) -> Self {
         match self {
-            Self::Refused(why) => Self::Refused(format!("{why}\n  in: {step}")),
-            Self::Unknown(what) => Self::Unknown(format!("{what}\n  in: {step}")),
+            Self::Refused(why) => Self::Refused(format!("{why}{STEP_LABEL}{step}")),
+            Self::Unknown(what) => Self::Unknown(format!("{what}{STEP_LABEL}{step}")),
         }
     }
 }

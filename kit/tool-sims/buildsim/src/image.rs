@@ -1,5 +1,7 @@
 //! Images, and the containers that run from them.
 
+use learner_files::Place;
+
 use crate::commands::packages::{self, CERTIFICATES};
 use crate::commands::probes::Serving;
 use crate::commands::users;
@@ -47,6 +49,9 @@ pub struct Image {
     pub(crate) shell: Vec<String>,
     pub(crate) cmd_is_inherited: bool,
     pub(crate) healthcheck: Vec<String>,
+    pub(crate) entrypoint_place: Option<Place>,
+    pub(crate) cmd_place: Option<Place>,
+    pub(crate) healthcheck_place: Option<Place>,
     /// The cache key of the last layer.
     pub(crate) key: u64,
 }
@@ -102,7 +107,12 @@ impl Image {
             return refused("the final stage has no ENTRYPOINT or CMD");
         }
         let mut shell = Shell::new(self)?;
-        run(&mut shell, &command)?;
+        run(&mut shell, &command).inspect_err(|error| {
+            // Once the program runs, the cause can be in any step.
+            if error.to_string().starts_with("exec ") {
+                error.blame(self.entrypoint_place.as_ref().or(self.cmd_place.as_ref()));
+            }
+        })?;
         shell.events.started.map_or_else(
             || refused(format!("{command:?} exits without starting shop")),
             Ok,
@@ -119,7 +129,7 @@ impl Image {
         if shop_answers {
             shell.serving = Serving::Shop;
         }
-        run(&mut shell, &self.healthcheck)?;
+        run(&mut shell, &self.healthcheck).inspect_err(|error| error.blame(self.healthcheck_place.as_ref()))?;
         Ok(shell.events.asked_for_health)
     }
 

@@ -51,7 +51,7 @@ impl Outline {
                 let step = dockerfile::describe(&text, instruction);
                 outline
                     .step(instruction, &globals, &stages)
-                    .map_err(|error| dockerfile::blame(error, instruction, &step))?;
+                    .map_err(|error| dockerfile::in_step(error, instruction, &step))?;
             }
 
             outline.declared.extend(outline.image.env.keys().cloned());

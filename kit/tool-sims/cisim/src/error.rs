@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use simkit::yaml::Node;
+
 /// The reason a file could not be simulated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Error {
@@ -13,10 +15,14 @@ pub enum Error {
 }
 
 impl Error {
-    /// Adds the path of the invalid value.
-    pub(crate) fn within(self, path: &str) -> Self {
+    /// Adds the path of the invalid value, and reports its line.
+    pub(crate) fn within(self, node: &Node) -> Self {
         match self {
-            Self::Invalid(why) => Self::Invalid(format!("in `{path}`: {why}")),
+            Self::Invalid(why) => {
+                let message = format!("in `{}`: {why}", node.path);
+                node.blame_term(&message, &why);
+                Self::Invalid(message)
+            }
             limitation => limitation,
         }
     }

@@ -15,7 +15,7 @@ impl Manifests {
     pub fn launch(&self, program: &Program) -> Result<Container, String> {
         let (pod, container) = (self.pod()?, self.container()?);
         pull(&container, program)?;
-        check_sizes(&pod)?;
+        check_sizes(&pod).inspect_err(|error| self.blame(error))?;
         self.check_volumes(&pod)?;
         let account = pod.at("serviceAccountName").text();
         if !["", "default"].contains(&account) && self.named("ServiceAccount", account).is_err() {

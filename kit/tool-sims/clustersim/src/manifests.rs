@@ -3,18 +3,33 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
-use simkit::{note, yaml};
+use simkit::{kubectl, note, yaml};
 
 use crate::field::Field;
 use crate::{decode, defaults, ignored, validate};
 
 /// Objects that the API server has accepted.
 #[derive(Clone, Debug)]
-pub struct Manifests(Vec<Value>);
+pub struct Manifests {
+    objects: Vec<Value>,
+    source: String,
+}
 
 impl Manifests {
     /// Simulates `kubectl apply`. The error explains why the first invalid object was rejected.
     pub fn apply(text: &str) -> Result<Self, String> {
+        Ok(Self {
+            objects: Self::accept(text).inspect_err(|error| kubectl::blame(text, error))?,
+            source: text.into(),
+        })
+    }
+
+    /// Reports the line of the field that an error names.
+    pub(crate) fn blame(&self, error: &str) {
+        kubectl::blame(&self.source, error);
+    }
+
+    fn accept(text: &str) -> Result<Vec<Value>, String> {
         let unpack = |document: Value| match document["items"].as_array() {
             Some(items) if document["kind"] == "List" => items.clone(),
             _ => vec![document],
@@ -60,18 +75,18 @@ impl Manifests {
             objects.push(object);
         }
         defaults::limit_ranges(&mut objects);
-        Ok(Self(objects))
+        Ok(objects)
     }
 
     /// Returns the objects in file order, with defaults applied.
     pub fn objects(&self) -> &[Value] {
-        &self.0
+        &self.objects
     }
 
     /// Returns the objects of this kind that are in the Deployment's namespace, if there is one.
     pub(crate) fn all(&self, kind: &str) -> Vec<Field<'_>> {
         let home = self.deployment().ok().map(|it| namespace(&it));
-        let all = self.0.iter().filter(|object| object["kind"] == kind);
+        let all = self.objects.iter().filter(|object| object["kind"] == kind);
         all.map(Field::root)
             .filter(|object| home.is_none_or(|home| home == namespace(object)))
             .collect()

@@ -1,13 +1,14 @@
 //! Parses configuration files into modules and their declarations.
 
-use crate::error::{Result, fail, unsupported};
+use crate::error::{Error, Kind, Result, fail, unsupported};
 use crate::expr::Scope;
-use crate::syntax::parse;
+use crate::syntax::{Source, parse};
 use crate::value::{Map, Value};
 use crate::{Plan, aws, instance, network, settings};
-use hcl_edit::structure::{Attribute, Body, Structure};
+use hcl_edit::structure::{Attribute, Block, Body, Structure};
 use simkit::note;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// The declarations in one directory, keyed by address: `var.x`, `local.x`, `aws_vpc.x`,
 /// `output.x`, `provider.aws`, `backend.s3`. Like an output, a local value is stored as a body with
@@ -17,7 +18,14 @@ pub(crate) type Module = BTreeMap<String, Body>;
 const RESERVED: &str = "count depends_on for_each lifecycle locals providers source version";
 
 /// A root module and the modules in its subdirectories.
-pub struct Config(Result<BTreeMap<String, Module>>);
+pub struct Config(Result<Modules>);
+
+#[derive(Default)]
+pub(crate) struct Modules {
+    pub by_folder: BTreeMap<String, Module>,
+    /// The file of each declaration, by its folder and its address.
+    sources: BTreeMap<(String, String), Arc<Source>>,
+}
 
 /// The inputs to a plan other than the configuration files.
 #[derive(Clone, Debug)]
@@ -52,13 +60,15 @@ impl Run {
     pub fn variables(&self) -> Result<Value> {
         let mut values = Map::new();
         for text in &self.values {
-            for item in &parse("the .tfvars file", text)? {
+            let (body, source) = parse("the .tfvars file", text).inspect_err(Error::blame)?;
+            for item in &body {
                 let Structure::Attribute(line) = item else {
                     fail!(Invalid, "a .tfvars file cannot contain blocks");
                 };
                 let value = Scope::default()
                     .eval(&line.value)
-                    .map_err(|error| error.at("the .tfvars file".into()))?;
+                    .map_err(|error| error.in_source(Some(&source)).at("the .tfvars file".into()))
+                    .inspect_err(Error::blame)?;
                 values.insert(line.key.as_str().into(), value);
             }
         }
@@ -70,29 +80,14 @@ impl Config {
     /// Parses `(path, contents)` pairs, with paths such as `main.tf` and `modules/vpc/main.tf`.
     /// Errors are deferred until [`Self::plan`].
     pub fn new(files: &[(&str, &str)]) -> Self {
-        Self(
-            files
-                .iter()
-                .try_fold(BTreeMap::new(), |mut modules, (path, text)| {
-                    let folder = path.rsplit_once('/').unwrap_or_default().0;
-                    declare(
-                        modules.entry(folder.to_string()).or_default(),
-                        &parse(path, text)?,
-                    )
-                    .map_err(|error| error.at(path.to_string()))?;
-                    Ok(modules)
-                }),
-        )
+        Self(Modules::parse(files))
     }
 
     /// Returns the resources that would exist after applying the plan to an empty account.
     pub fn plan(&self, run: &Run) -> Result<Plan> {
-        let modules = self.0.as_ref().map_err(Clone::clone)?;
-        instance::evaluate(modules, run, false)?;
-        let plan = instance::evaluate(modules, run, true)?;
-        aws::check(&plan)?;
-        network::check(&plan)?;
-        Ok(plan)
+        let modules = self.0.as_ref().map_err(Clone::clone);
+        let plan = modules.and_then(|modules| modules.plan(run));
+        plan.inspect_err(Error::blame)
     }
 
     /// Returns whether the root module's block at this address, such as `module.web`, sets this
@@ -102,7 +97,7 @@ impl Config {
             .0
             .as_ref()
             .ok()
-            .and_then(|modules| modules.get("")?.get(address));
+            .and_then(|modules| modules.by_folder.get("")?.get(address));
         body.is_some_and(|body| body.has_attribute(argument))
     }
 }
@@ -114,26 +109,65 @@ pub(crate) fn only(body: &Body, names: &str) -> Result<()> {
             Structure::Block(block) => format!("{}{{}}", block.ident.as_str()),
         };
         if !names.split(' ').any(|known| known == name) {
-            fail!(Invalid, "got `{name}`, expected one of: {names}");
+            let message = format!("got `{name}`, expected one of: {names}");
+            return Err(Kind::Invalid.error(message).near(item));
         }
     }
     Ok(())
 }
 
+impl Modules {
+    fn parse(files: &[(&str, &str)]) -> Result<Self> {
+        let mut modules = Self::default();
+        for (path, text) in files {
+            let folder = path.rsplit_once('/').unwrap_or_default().0;
+            let (body, source) = parse(path, text)?;
+            let module = modules.by_folder.entry(folder.into()).or_default();
+            declare(module, &body)
+                .map_err(|error| error.in_source(Some(&source)).at(path.to_string()))?;
+
+            let source = Arc::new(source);
+            for address in module.keys() {
+                let key = (folder.into(), address.clone());
+                modules.sources.entry(key).or_insert(source.clone());
+            }
+        }
+        Ok(modules)
+    }
+
+    fn plan(&self, run: &Run) -> Result<Plan> {
+        instance::evaluate(self, run, false)?;
+        let plan = instance::evaluate(self, run, true)?;
+        aws::check(&plan)?;
+        network::check(&plan)?;
+        Ok(plan)
+    }
+
+    /// Returns the file that has a declaration.
+    pub(crate) fn source(&self, folder: &str, address: &str) -> Option<&Source> {
+        let source = self.sources.get(&(folder.into(), address.into()))?;
+        Some(source)
+    }
+}
+
 fn declare(module: &mut Module, file: &Body) -> Result<()> {
+    if let Some(line) = file.attributes().next() {
+        let name = line.key.as_str();
+        let message = format!("the argument `{name}` must be inside a block");
+        return Err(Kind::Invalid.error(message).near(line));
+    }
+    for block in file.blocks() {
+        declare_block(module, block).map_err(|error| error.near(block))?;
+    }
+    Ok(())
+}
+
+fn declare_block(module: &mut Module, block: &Block) -> Result<()> {
     let mut add = |address: String, body: &Body| match module.insert(address.clone(), body.clone())
     {
         Some(_) => fail!(Invalid, "{address} is declared twice"),
         None => Ok(()),
     };
-    if let Some(line) = file.attributes().next() {
-        fail!(
-            Invalid,
-            "the argument `{}` must be inside a block",
-            line.key.as_str()
-        );
-    }
-    for block in file.blocks() {
         let (body, labels) = (
             &block.body,
             block
@@ -172,7 +206,8 @@ fn declare(module: &mut Module, file: &Body) -> Result<()> {
                     add(
                         format!("local.{}", line.key.as_str()),
                         &Body::builder().attribute(value).build(),
-                    )?;
+                    )
+                    .map_err(|error| error.near(line))?;
                 }
             }
             ("terraform", []) => {
@@ -213,6 +248,5 @@ fn declare(module: &mut Module, file: &Body) -> Result<()> {
                 labels.len()
             ),
         }
-    }
     Ok(())
 }

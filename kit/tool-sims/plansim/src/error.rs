@@ -1,5 +1,8 @@
 //! Planning errors.
 
+use crate::syntax::Source;
+use hcl_edit::Span;
+use learner_files::Place;
 use simkit::limitation;
 use std::fmt;
 
@@ -26,6 +29,17 @@ pub struct Error {
     pub message: String,
     place: Option<String>,
     rewrite: &'static str,
+    culprit: Culprit,
+}
+
+/// What is known about the text that caused an error.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Culprit {
+    Unknown,
+    /// It starts at this offset, in a file that only the caller knows.
+    Offset(usize),
+    /// The error has left its declaration, with or without a line of the learner's.
+    Settled(Option<Box<Place>>),
 }
 
 pub(crate) type Result<T> = std::result::Result<T, Error>;
@@ -37,6 +51,7 @@ impl Kind {
             message: message.into(),
             place: None,
             rewrite: "",
+            culprit: Culprit::Unknown,
         }
     }
 }
@@ -54,10 +69,55 @@ impl Error {
     /// expression, it can no longer be caught.
     pub(crate) fn at(mut self, place: String) -> Self {
         self.place.get_or_insert(place);
+        if !matches!(self.culprit, Culprit::Settled(_)) {
+            self.culprit = Culprit::Settled(None);
+        }
         if self.kind == Kind::Value {
             self.kind = Kind::Invalid;
         }
         self
+    }
+
+    /// Attributes the error to an expression or a block, unless it is about a part of that.
+    pub(crate) fn near(mut self, item: &impl Span) -> Self {
+        let Some(span) = item.span() else {
+            return self;
+        };
+        match self.culprit {
+            Culprit::Settled(_) => {}
+            Culprit::Offset(offset) if span.contains(&offset) => {}
+            _ => self.culprit = Culprit::Offset(span.start),
+        }
+        self
+    }
+
+    /// Says which file the item that was passed to [`Self::near`] is in.
+    pub(crate) fn in_source(self, source: Option<&Source>) -> Self {
+        match self.culprit {
+            Culprit::Offset(offset) => self.on(source.and_then(|it| it.place_at(offset))),
+            _ => self,
+        }
+    }
+
+    pub(crate) fn on(mut self, line: Option<Place>) -> Self {
+        self.culprit = Culprit::Settled(line.map(Box::new));
+        self
+    }
+
+    /// Makes an error in an argument's value one that can't be caught.
+    pub(crate) fn in_argument(self, name: &str) -> Self {
+        Self {
+            kind: Kind::Invalid,
+            message: format!("`{name}`: {}", self.message),
+            ..self
+        }
+    }
+
+    /// Tells backlings the learner's line, if it is known.
+    pub(crate) fn blame(&self) {
+        if let Culprit::Settled(Some(line)) = &self.culprit {
+            line.blame(self);
+        }
     }
 }
 

@@ -54,6 +54,10 @@ impl Scope<'_> {
     }
 
     pub(crate) fn eval(&self, expr: &Expression) -> Result<Value> {
+        self.value_of(expr).map_err(|error| error.near(expr))
+    }
+
+    fn value_of(&self, expr: &Expression) -> Result<Value> {
         match expr {
             Expression::Null(_) => Ok(Value::Null),
             Expression::Bool(truth) => Ok(Value::Bool(*truth.value())),

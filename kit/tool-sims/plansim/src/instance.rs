@@ -1,9 +1,10 @@
 //! Module instances. Each declaration is evaluated lazily and only once.
 
-use crate::config::{Module, Run, only};
-use crate::error::{Kind, Result, fail, unsupported};
+use crate::config::{Module, Modules, Run, only};
+use crate::error::{Error, Kind, Result, fail, unsupported};
 use crate::expr::Scope;
 use crate::guesses::Guesses;
+use crate::syntax::Source;
 use crate::types::Type;
 use crate::value::{Map, Value};
 use crate::{Plan, Resource, aws, depends_on, files, opaque, schema, sensitive};
@@ -25,7 +26,7 @@ type Needs = BTreeSet<String>;
 
 /// The state shared by all module instances in one evaluation pass.
 struct Pass<'a> {
-    modules: &'a BTreeMap<String, Module>,
+    modules: &'a Modules,
     run: &'a Run,
     values: Value,
     applied: bool,
@@ -42,14 +43,16 @@ pub(crate) struct Instance<'a> {
     /// The address prefix, such as `module.web["a"].`. It is empty for the root module.
     prefix: String,
     caller: Option<(Scope<'a>, &'a Body)>,
+    /// The file that has the caller's `module` block.
+    caller_source: Option<&'a Source>,
 }
 
 pub(crate) fn evaluate(
-    modules: &BTreeMap<String, Module>,
+    modules: &Modules,
     run: &Run,
     applied: bool,
 ) -> Result<Plan> {
-    let Some(module) = modules.get("") else {
+    let Some(module) = modules.by_folder.get("") else {
         fail!(Invalid, "there is no root module");
     };
     let pass = Pass {
@@ -76,6 +79,7 @@ pub(crate) fn evaluate(
         folder: String::new(),
         prefix: String::new(),
         caller: None,
+        caller_source: None,
     })
     .finish()?;
     let mut resources = pass.resources.take();
@@ -107,7 +111,7 @@ impl<'a> Instance<'a> {
             .filter(|(name, _)| name.starts_with("var."))
         {
             conditions(&self.scope(), body, "validation")
-                .map_err(|error| error.at(format!("{}{name}", self.prefix)))?;
+                .map_err(|error| self.in_declaration(name, error))?;
         }
         for name in self.module.keys() {
             self.get(name)?;
@@ -117,10 +121,15 @@ impl<'a> Instance<'a> {
         if self.pass.applied {
             for (name, body) in self.module {
                 sensitive::check(self.module, name, body, self.caller.is_none())
-                    .map_err(|error| error.at(format!("{}{name}", self.prefix)))?;
+                    .map_err(|error| self.in_declaration(name, error))?;
             }
         }
         Ok(())
+    }
+
+    fn in_declaration(&self, name: &str, error: Error) -> Error {
+        let source = self.pass.modules.source(&self.folder, name);
+        error.in_source(source).at(format!("{}{name}", self.prefix))
     }
 
     /// Resolves the start of a reference. Returns its value and the number of names consumed.
@@ -202,7 +211,7 @@ impl<'a> Instance<'a> {
             open.borrow_mut().push((address.clone(), Needs::new()));
             let value = self.compute(name, body);
             let (_, needs) = open.borrow_mut().pop().unwrap_or_default();
-            let value = value.map_err(|error| error.at(address.clone()))?;
+            let value = value.map_err(|error| self.in_declaration(name, error))?;
             done.borrow_mut()
                 .insert(address.clone(), (Rc::new(value), needs));
         }
@@ -259,7 +268,7 @@ impl<'a> Instance<'a> {
 
     fn variable(&self, name: &str, body: &Body) -> Result<Value> {
         let given = match &self.caller {
-            Some((scope, call)) => optional(scope, call, name)?,
+            Some((scope, call)) => optional(scope, call, name).map_err(|error| error.in_source(self.caller_source))?,
             None => self.pass.values.to_map()?.get(name).cloned(),
         };
         let nullable = optional(&Scope::default(), body, "nullable")? != Some(Value::Bool(false));
@@ -281,7 +290,7 @@ impl<'a> Instance<'a> {
     fn child(&self, name: &str, call: &'a Body, scope: Scope<'a>) -> Result<Rc<Self>> {
         let source = required(&Scope::default(), call, "source")?.to_text()?;
         if !source.starts_with("./") && !source.starts_with("../") {
-            if self.pass.modules.contains_key(&source) {
+            if self.pass.modules.by_folder.contains_key(&source) {
                 fail!(
                     Invalid,
                     "a local module source must start with ./, got {source:?}"
@@ -309,7 +318,7 @@ impl<'a> Instance<'a> {
             }
         }
         let folder = path.join("/");
-        let Some(module) = self.pass.modules.get(&folder) else {
+        let Some(module) = self.pass.modules.by_folder.get(&folder) else {
             fail!(Invalid, "there is no module in {source}");
         };
         if let Some(block) = call.blocks().next() {
@@ -324,12 +333,14 @@ impl<'a> Instance<'a> {
                 fail!(Invalid, "{name} has no input variable `{input}`");
             }
         }
+        let block = name.split('[').next().unwrap_or(name);
         Ok(Rc::new(Self {
             pass: self.pass,
             module,
             folder,
             prefix: format!("{}{name}.", self.prefix),
             caller: Some((scope, call)),
+            caller_source: self.pass.modules.source(&self.folder, block),
         }))
     }
 

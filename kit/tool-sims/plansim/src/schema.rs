@@ -106,9 +106,7 @@ pub(crate) fn read(scope: &Scope, path: &str, body: &Body, meta: &[&str]) -> Res
                 }
                 map.insert(name.into(), value);
             }
-            Err(error) if error.kind == Kind::Value => {
-                fail!(Invalid, "`{name}`: {}", error.message)
-            }
+            Err(error) if error.kind == Kind::Value => return Err(error.in_argument(name)),
             Err(error) => return Err(error),
         }
     }

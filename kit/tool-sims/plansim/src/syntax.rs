@@ -4,21 +4,45 @@
 use crate::error::{Kind, Result};
 use hcl_edit::parser::parse_body;
 use hcl_edit::structure::Body;
+use learner_files::{Place, line_at};
 use simkit::note;
 use std::collections::BTreeSet;
 
-pub(crate) fn parse(path: &str, text: &str) -> Result<Body> {
-    let text = text.replace("\r\n", "\n") + "\n";
-    let body = parse_body(&text).or_else(|first| {
-        parse_body(&join_lines(&text)).map_err(|second| {
-            let error = std::cmp::max_by_key(second, first, |error| error.location().line());
-            Kind::Invalid
-                .error(format!("{}\n{}", error.message(), error.line()))
-                .at(format!("{path}, line {}", error.location().line()))
-        })
-    })?;
-    note_duplicate_keys(path, &join_lines(&text));
-    Ok(body)
+/// The file that a body was parsed from.
+pub(crate) struct Source {
+    /// Its first line, if it is the learner's.
+    file: Option<Place>,
+    /// The text that the body's offsets refer to.
+    parsed: String,
+}
+
+impl Source {
+    pub(crate) fn place_at(&self, offset: usize) -> Option<Place> {
+        Some(self.file.as_ref()?.on_line(line_at(&self.parsed, offset)))
+    }
+}
+
+pub(crate) fn parse(path: &str, original: &str) -> Result<(Body, Source)> {
+    let text = original.replace("\r\n", "\n") + "\n";
+    let joined = join_lines(&text);
+    let (body, parsed) = match parse_body(&text) {
+        Ok(body) => (body, text),
+        Err(first) => {
+            let body = parse_body(&joined).map_err(|second| {
+                let error = std::cmp::max_by_key(second, first, |error| error.location().line());
+                let line = error.location().line();
+                Kind::Invalid
+                    .error(format!("{}\n{}", error.message(), error.line()))
+                    .on(Place::in_text(original, line))
+                    .at(format!("{path}, line {line}"))
+            })?;
+            (body, joined.clone())
+        }
+    };
+    note_duplicate_keys(path, &joined);
+
+    let file = Place::in_text(original, 1);
+    Ok((body, Source { file, parsed }))
 }
 
 /// An object keeps only the last value of a key, and the parser doesn't say that there were others.

@@ -1,7 +1,9 @@
 //! The load balancer in front of a service, which records every request.
 
+use std::sync::Once;
 use std::sync::atomic::Ordering::Relaxed;
 
+use test_events::{Facts, Kind};
 use tokio::time::{Instant, timeout_at};
 use tracing::field::Empty;
 use tracing::{Instrument, Span, error, info, info_span};
@@ -11,6 +13,8 @@ use super::deployment::panic_message;
 use crate::http::{Request, Response};
 use crate::lock;
 use crate::traffic::Exchange;
+
+const PANIC_PREFIX: &str = "handler panicked: ";
 
 impl Deployment {
     /// Sends one request through the ingress. It responds with 503 if no pod is ready, 502 if the
@@ -95,7 +99,12 @@ impl Deployment {
         match timeout_at(deadline, task).instrument(span.clone()).await {
             Ok(Ok(response)) => Ok(response),
             Ok(Err(error)) => Err(match panic_message(error) {
-                Some(message) => (500, format!("handler panicked: {message}")),
+                Some(message) => {
+                    // A handler can panic for each of thousands of requests.
+                    static REPORT: Once = Once::new();
+                    REPORT.call_once(|| Facts::about(PANIC_PREFIX).kind(Kind::Crash).report());
+                    (500, format!("{PANIC_PREFIX}{message}"))
+                }
                 None => (502, "connection reset by peer".into()),
             }),
             Err(_) => Err((504, "upstream request timeout".into())),

@@ -1,5 +1,7 @@
 //! Parses `handover.txt`. None of these errors depends on the incident.
 
+use test_events::Facts;
+
 use super::prose::{has_any, is_one_of, without_remarks};
 use super::{Fault, time};
 
@@ -79,6 +81,13 @@ pub(super) fn with_remarks(mut message: String, remarks: &[String]) -> String {
     message
 }
 
+/// Words an error in a line, and reports its place.
+fn error_on(line: usize, problem: &str) -> String {
+    let message = format!("{FILE}, line {line}: {problem}");
+    Facts::about(&message).place(FILE, line).report();
+    message
+}
+
 /// Returns the value of each of the [`FIELDS`], and [`Handover::ungraded`]. A value can continue on
 /// the next lines.
 fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
@@ -108,7 +117,7 @@ fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
                 ));
                 current = None;
             }
-            Some(_) => return Err(format!("{FILE}, line {number}: `{name}` appears twice")),
+            Some(_) => return Err(error_on(number, &format!("`{name}` appears twice"))),
             None if is_one_of(&name, NOTES) => (current, in_prose) = (None, true),
             None if is_label && !may_continue && (current.is_some() || !in_prose) => {
                 ungraded.push(format!(
@@ -122,10 +131,8 @@ fn fields(text: &str) -> Result<([String; 5], Vec<String>), String> {
             Some(index) => append(&mut values[index], line),
             None if in_prose => {}
             None => {
-                return Err(format!(
-                    "{FILE}, line {number}: start the line with a field's name, such as `cause:`, \
-                     or with `#`"
-                ));
+                let rule = "start the line with a field's name, such as `cause:`, or with `#`";
+                return Err(error_on(number, rule));
             }
         }
     }

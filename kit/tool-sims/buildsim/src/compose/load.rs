@@ -27,7 +27,7 @@ pub(super) fn file(text: &str, vars: &Vars) -> Result<Value> {
         }
         merge(&mut file, "", &document);
     }
-    schema::check(&Node::root(&file))?;
+    schema::check(&Node::root(&file, text))?;
     if !yaml::list(&file["include"]).is_empty() {
         return unsupported("`include`", "Define all services in this file.");
     }
@@ -126,7 +126,7 @@ pub(super) fn declared<'v>(
 ) -> Result<Node<'v>> {
     let all = top.at(&format!("{kind}s"));
     if all.value.get(name).is_none() && (kind, name) != ("network", "default") {
-        return refused(format!("`{}` refers to undefined {kind} {name}", user.path));
+        return Err(user.error(&format!("refers to undefined {kind} {name}")).into());
     }
     let external = &all.value[name]["external"];
     if schema::is_true(external) || external.is_object() {

@@ -127,7 +127,7 @@ impl Project {
             .iter()
             .map(|&(name, value)| (name.into(), value.into()))
             .collect();
-        let mut project = read::project(&Node::root(&load::file(text, &vars)?), &vars)?;
+        let mut project = read::project(&Node::root(&load::file(text, &vars)?, text), &vars)?;
         project
             .services
             .sort_by_key(|service| position(text, &service.name));

@@ -20,7 +20,7 @@ pub(super) fn read(service: &Node, top: &Node) -> Result<BTreeMap<String, Storag
     for entry in yaml::texts(service.at("tmpfs").value) {
         let target = absolute(entry.split(':').next().unwrap_or_default())?;
         if mounts.insert(target.clone(), Storage::Temporary).is_some() {
-            return refused(format!("`{}` mounts {target} twice", service.path));
+            return Err(service.error(&format!("mounts {target} twice")).into());
         }
     }
     Ok(mounts)
@@ -42,7 +42,8 @@ fn mount(node: &Node, top: &Node) -> Result<(String, Storage)> {
             return refused(format!(
                 "{}: Compose interprets `{source}:` as a Windows drive letter, not as a volume name",
                 node.path
-            ));
+            ))
+            .inspect_err(|error| node.blame(error));
         }
         let (target, options) = rest.split_once(':').unwrap_or((rest, ""));
         let is_bind = source.starts_with(['.', '/', '~']);

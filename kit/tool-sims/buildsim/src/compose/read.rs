@@ -55,7 +55,8 @@ fn check_container_names(services: &[(&str, Node)]) -> Result {
             return refused(format!(
                 "{}: container name {} is already in use by service {owner}",
                 name.path, name.value
-            ));
+            ))
+            .inspect_err(|error| name.blame(error));
         }
     }
     Ok(())
@@ -260,7 +261,8 @@ fn check_memory_limit(service: &Node) -> Result {
                 "`{}`: the minimum memory limit is 6MB. A number without a unit is in bytes, so \
                  write a size such as 512m.",
                 limit.path
-            ));
+            ))
+            .inspect_err(|error| limit.blame(error));
         }
     }
     Ok(())

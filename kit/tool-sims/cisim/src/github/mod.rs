@@ -31,7 +31,7 @@ pub fn validate(source: &str) -> Result<()> {
         project: Project::Rust,
         scenario: Scenario::new(Event::Push("main")),
     };
-    syntax::check(&yaml::parse(source, yaml::Dialect::Core)?, &simulation)
+    syntax::check(&yaml::parse(source, yaml::Dialect::Core)?, source, &simulation)
 }
 
 /// Simulates a workflow of the Rust project in a scenario, given its file name and contents.
@@ -43,7 +43,7 @@ pub fn run(file: &str, source: &str, scenario: &Scenario) -> Result<Run> {
 pub fn run_in(project: Project, file: &str, source: &str, scenario: Scenario) -> Result<Run> {
     let scenario = &Simulation { project, scenario };
     let workflow = yaml::parse(source, yaml::Dialect::Core)?;
-    syntax::check(&workflow, scenario)?;
+    syntax::check(&workflow, source, scenario)?;
     let triggers = trigger::fired(&workflow["on"], scenario)?;
     let mut jobs = Vec::new();
     for trigger in &triggers {

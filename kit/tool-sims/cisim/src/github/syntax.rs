@@ -12,8 +12,8 @@ use simkit::yaml::{Node, among, entries, list, text, texts};
 
 const SCHEMA: &str = include_str!("schema.txt");
 
-pub(super) fn check(workflow: &Value, scenario: &Simulation) -> Result<()> {
-    let root = Node::root(workflow);
+pub(super) fn check(workflow: &Value, source: &str, scenario: &Simulation) -> Result<()> {
+    let root = Node::root(workflow, source);
     if workflow["on"].is_null() || entries(&workflow["jobs"]).next().is_none() {
         root.entries()?;
         return invalid("a workflow needs `on` and at least one job under `jobs`");
@@ -22,7 +22,7 @@ pub(super) fn check(workflow: &Value, scenario: &Simulation) -> Result<()> {
     if !workflow["on"].is_object() {
         let events = texts(&workflow["on"]).into_iter().map(|name| (name, ()));
         let on = json!({"on": Value::from_iter(events)});
-        schema::check(SCHEMA, "events", &Node::root(&on).at("on"))?;
+        schema::check(SCHEMA, "events", &Node::root(&on, source).at("on"))?;
     }
     events(&root.at("on"))?;
     reject_empty_mappings(&root)?;
@@ -82,7 +82,7 @@ fn job(job: &Node, scenario: &Simulation) -> Result<()> {
     let steps = job.at("steps").items()?;
     steps.iter().try_for_each(|each| step(each, scenario))?;
     let ids = steps.iter().filter_map(|each| each.get("id"));
-    check_ids("step", ids.map(|id| text(id.value))).map_err(|error| error.within(&job.path))
+    check_ids("step", ids.map(|id| text(id.value))).map_err(|error| error.within(job))
 }
 
 fn matrix(matrix: &Node) -> Result<()> {
@@ -202,7 +202,7 @@ fn expressions(node: &Node, place: &str, scenario: &Simulation) -> Result<()> {
     } else {
         scope.fill(node.value).map(drop)
     };
-    result.map_err(|error| error.within(&node.path))
+    result.map_err(|error| error.within(node))
 }
 
 /// Returns the token's permissions. The simulated repository grants all permissions by default.

@@ -25,7 +25,7 @@ pub(super) fn load(source: &str) -> Result<Value> {
         note::ignored("every YAML document after the first, so remove the `---`".into());
     }
     let document = documents.into_iter().next().unwrap_or_default();
-    Node::root(&document).entries()?;
+    Node::root(&document, source).entries()?;
     for include in list(&document["include"]) {
         let template = text(&include["template"]);
         if !SCANNERS.split(' ').any(|name| template.contains(name)) {
@@ -104,9 +104,10 @@ pub(super) struct Spec {
     pub(super) variables: Texts,
 }
 
-pub(super) fn jobs(document: &Value) -> Result<Vec<Spec>> {
+pub(super) fn jobs(document: &Value, source: &str) -> Result<Vec<Spec>> {
     let global = entries(document).filter(|(name, _)| among(name, GLOBAL));
-    syntax::check_global(&global.map(|(name, it)| (name, it.clone())).collect())?;
+    let global = global.map(|(name, it)| (name, it.clone())).collect();
+    syntax::check_global(&Node::root(&global, source))?;
     let stages = texts(&json!([
         ".pre",
         or(&document["stages"], &json!(["build", "test", "deploy"])),
@@ -120,7 +121,7 @@ pub(super) fn jobs(document: &Value) -> Result<Vec<Spec>> {
         if !document["include"].is_null() && job["script"].is_null() {
             continue;
         }
-        syntax::check_job(&Node::root(document).at(name))?;
+        syntax::check_job(&Node::root(document, source).at(name))?;
         let mut keys = job.clone();
         for key in INHERITED
             .split(' ')

@@ -22,7 +22,7 @@ pub fn run(source: &str, scenario: &Scenario) -> Result<Run> {
 pub fn run_in(project: Project, source: &str, scenario: Scenario) -> Result<Run> {
     let scenario = &Simulation { project, scenario };
     let document = config::resolve(&config::load(source)?)?;
-    let specs = config::jobs(&document)?;
+    let specs = config::jobs(&document, source)?;
     let triggers: &[&str] = match scenario.event {
         Event::PullRequest { fork: false, .. } => &["push", "merge_request_event"],
         Event::PullRequest { .. } => &["merge_request_event"],

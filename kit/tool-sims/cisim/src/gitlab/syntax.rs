@@ -14,26 +14,28 @@ const SCHEMA: &str = include_str!("schema.txt");
 const IGNORED_KEYS: &str = "auto_cancel coverage dast_configuration hooks id_tokens identity inputs \
     interruptible pages publish release retry secrets services start_in tags timeout";
 
-pub(super) fn check_global(global: &Value) -> Result<()> {
-    schema::check(SCHEMA, "global", &Node::root(global))?;
+pub(super) fn check_global(root: &Node) -> Result<()> {
+    schema::check(SCHEMA, "global", root)?;
+    let global = root.value;
     if let Some((key, _)) = entries(&global["default"]).find(|(key, _)| !global[key].is_null()) {
         return invalid(format!(
             "`{key}` is defined both at the top level and under `default`"
         ));
     }
-    check_caches(&Node::root(global).at("cache"))?;
-    check_caches(&Node::root(global).at("default").at("cache"))?;
+    check_caches(&root.at("cache"))?;
+    check_caches(&root.at("default").at("cache"))?;
 
     for level in [global, &global["default"], &global["workflow"]] {
         note_ignored_keys(level, IGNORED_KEYS);
     }
-    rules::check(&global["workflow"]["rules"]).map_err(|error| error.within("workflow.rules"))
+    let rules = root.at("workflow").at("rules");
+    rules::check(rules.value).map_err(|error| error.within(&rules))
 }
 
 pub(super) fn check_job(node: &Node) -> Result<()> {
     schema::check(SCHEMA, "job", node)?;
     let job = node.value;
-    rules::check(&job["rules"]).map_err(|error| error.within(&node.at("rules").path))?;
+    rules::check(&job["rules"]).map_err(|error| error.within(&node.at("rules")))?;
     check_caches(&node.at("cache"))?;
     note_ignored_keys(job, IGNORED_KEYS);
     if job.get("run").is_some() {

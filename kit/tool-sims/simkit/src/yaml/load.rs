@@ -1,8 +1,10 @@
 //! Parses YAML into JSON values.
 
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::fmt;
 
+use learner_files::{Place, line_at};
 use serde::de::{self, DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 
@@ -42,10 +44,16 @@ pub fn documents(source: &str, dialect: Dialect) -> Result<Vec<Value>> {
     let source = source.trim_start_matches('\u{feff}');
     let mut documents = Vec::new();
     for document in yaml_serde::Deserializer::from_str(source) {
-        match (Reader { source, dialect }).deserialize(document) {
+        let offsets = Offsets::default();
+        let reader = Reader {
+            source,
+            dialect,
+            offsets: &offsets,
+        };
+        match reader.deserialize(document) {
             Ok(Value::Null) => {}
             Ok(value) => documents.push(value),
-            Err(error) => return Err(explain(&error, source)),
+            Err(error) => return Err(reader.reject(&error)),
         }
     }
     Ok(documents)
@@ -77,9 +85,31 @@ fn explain(error: &yaml_serde::Error, source: &str) -> Error {
 struct Reader<'t> {
     source: &'t str,
     dialect: Dialect,
+    offsets: &'t Offsets,
+}
+
+/// The parser locates an error in a mapping at the start of that mapping, so the reader tracks its keys.
+#[derive(Default)]
+struct Offsets {
+    last_string: Cell<Option<usize>>,
+    duplicate_key: Cell<Option<usize>>,
 }
 
 impl Reader<'_> {
+    /// Words a syntax error, and reports its line.
+    fn reject(self, error: &yaml_serde::Error) -> Error {
+        let explained = explain(error, self.source);
+
+        let line = match self.offsets.duplicate_key.get() {
+            Some(offset) => Some(line_at(self.source, offset)),
+            None => error.location().map(|location| location.line()),
+        };
+        if let Some(place) = line.and_then(|line| Place::in_text(self.source, line)) {
+            place.blame(&explained);
+        }
+        explained
+    }
+
     fn is_yaml_1_1(self) -> bool {
         matches!(self.dialect, Dialect::Kubectl | Dialect::Ruby)
     }
@@ -145,7 +175,10 @@ impl<'t> Visitor<'t> for Reader<'t> {
             .as_ptr()
             .addr()
             .wrapping_sub(self.source.as_ptr().addr());
-        let before = self.source.get(..offset).unwrap_or_default();
+        let before = self.source.get(..offset);
+        self.offsets.last_string.set(before.map(str::len));
+
+        let before = before.unwrap_or_default();
         Ok(match word {
             _ if !self.is_yaml_1_1() => word.into(),
             "y" | "Y" | "n" | "N" if self.dialect == Dialect::Ruby => word.into(),
@@ -170,7 +203,11 @@ impl<'t> Visitor<'t> for Reader<'t> {
     fn visit_map<A: MapAccess<'t>>(self, mut from: A) -> Result<Value, A::Error> {
         let (mut map, mut inherited) = (Map::new(), Map::new());
         let mut written = BTreeSet::<String>::new();
-        while let Some((key, value)) = from.next_entry_seed(self, self)? {
+        while let Some(key) = from.next_key_seed(self)? {
+            let key_offset = self.offsets.last_string.take().filter(|_| key.is_string());
+            let value = from.next_value_seed(self)?;
+            self.offsets.last_string.set(None);
+
             let key = text(&key);
             if key == "<<" && self.dialect != Dialect::Core {
                 let target = if self.is_yaml_1_1() {
@@ -194,6 +231,7 @@ impl<'t> Visitor<'t> for Reader<'t> {
             }
             if !written.insert(key.clone()) {
                 if !self.is_yaml_1_1() {
+                    self.offsets.duplicate_key.set(key_offset);
                     return Err(de::Error::custom(format!("duplicate key `{key}`")));
                 }
                 note::ignored(format!(

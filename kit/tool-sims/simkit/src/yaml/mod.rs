@@ -1,8 +1,9 @@
 //! Loads YAML files as JSON values, and reads those values.
 //!
-//! A [`Node`] checks types and reports the path of a wrong value. The functions in this module
+//! A [`Node`] checks types and reports the path and the line of a wrong value. The functions in this module
 //! never fail, so they are for values that have already been validated.
 
+pub(crate) mod lines;
 mod load;
 mod node;
 #[cfg(test)]

@@ -1,7 +1,11 @@
 //! A YAML value paired with its path in the file, for error messages.
 
+use std::fmt::Display;
+
+use learner_files::Place;
 use serde_json::Value;
 
+use super::lines::{Document, best_line};
 use super::{Error, Result, TAG_ADVICE, among, entries, text};
 use crate::spelling;
 
@@ -12,14 +16,17 @@ pub struct Node<'v> {
     pub value: &'v Value,
     /// The path, such as `services.db.ports[0]`. It is empty at the top level.
     pub path: String,
+    /// The text of the file.
+    pub source: &'v str,
 }
 
 impl<'v> Node<'v> {
-    /// Returns the node for a whole document.
-    pub fn root(value: &'v Value) -> Self {
+    /// Returns the node for a whole document, which was parsed from `source`.
+    pub fn root(value: &'v Value, source: &'v str) -> Self {
         Self {
             value,
             path: String::new(),
+            source,
         }
     }
 
@@ -29,6 +36,7 @@ impl<'v> Node<'v> {
         Self {
             value: &self.value[key],
             path: format!("{}{dot}{key}", self.path),
+            source: self.source,
         }
     }
 
@@ -40,22 +48,46 @@ impl<'v> Node<'v> {
     /// Like [`Self::get`], but a missing value is an error.
     pub fn required(&self, key: &str) -> Result<Self> {
         self.get(key)
-            .ok_or_else(|| self.error(&format!("needs the key `{key}`")))
+            .ok_or_else(|| self.error_about(&format!("needs the key `{key}`"), ""))
     }
 
     /// Returns an error that consists of this node's path and a `predicate`, such as "is empty".
     pub fn error(&self, predicate: &str) -> Error {
-        if self.path.is_empty() {
+        self.error_about(predicate, predicate)
+    }
+
+    fn error_about(&self, predicate: &str, complaint: &str) -> Error {
+        let error = if self.path.is_empty() {
             Error(format!("the top level {predicate}"))
         } else {
             Error(format!("`{}` {predicate}", self.path))
+        };
+        self.blame_term(&error, complaint);
+        error
+    }
+
+    /// Reports that an error is about this node's line or, if the node is missing, its parent's.
+    pub fn blame(&self, error: impl Display) {
+        self.blame_term(error, "");
+    }
+
+    /// Like [`Self::blame`], but prefers a line inside this node with the first term that `complaint` quotes.
+    pub fn blame_term(&self, error: impl Display, complaint: &str) {
+        let Some(file) = Place::in_text(self.source, 1) else {
+            return;
+        };
+
+        let documents = Document::all(self.source);
+        let matches = documents.filter_map(|document| document.follow(&self.path, complaint));
+        if let Some(line) = best_line(matches.map(|it| (it.evidence, it.line))) {
+            file.on_line(line).blame(error);
         }
     }
 
     /// Returns the error "`path` must be `what`, got ...".
     pub fn must_be(&self, what: &str) -> Error {
         if let Some(tag) = self.tag() {
-            return self.error(&format!("starts with `{tag}`. {TAG_ADVICE}"));
+            return self.error_about(&format!("starts with `{tag}`. {TAG_ADVICE}"), "");
         }
 
         let got = match self.value {
@@ -64,7 +96,7 @@ impl<'v> Node<'v> {
             Value::Object(_) => "a mapping".into(),
             scalar => scalar.to_string(),
         };
-        self.error(&format!("must be {what}, got {got}"))
+        self.error_about(&format!("must be {what}, got {got}"), "")
     }
 
     /// Returns the value's YAML tag, such as `!reset`.
@@ -112,6 +144,7 @@ impl<'v> Node<'v> {
         let item = |(index, value)| Self {
             value,
             path: format!("{}[{index}]", self.path),
+            source: self.source,
         };
         match self.value {
             Value::Null => Ok(Vec::new()),
