@@ -449,16 +449,7 @@ fn coarse_results_and_crashes() {
 }
 
 #[test]
-fn errors_in_any_configuration_file() {
-    assert_written(
-        markers::LINE_REFERENCE,
-        &[
-            "tool-sims/plansim/src/syntax.rs",
-            "simulation/prodsim/src/handover/file.rs",
-        ],
-    );
-    assert_written(markers::UNKNOWN_KEY, &["testing/learner-files/src/keys.rs"]);
-
+fn assertions_of_one_line() {
     let comparison = format!(
         "{}{{expected:?}},{}",
         markers::INLINE_EXPECTED,
@@ -471,74 +462,6 @@ fn errors_in_any_configuration_file() {
             "testing/counted/src/problem.rs",
         ],
     );
-
-    assert_each_written(
-        markers::SUGGESTIONS,
-        [
-            "tool-sims/simkit/src/yaml/node.rs",
-            "tool-sims/cisim/src/github/runs_on.rs",
-            "tool-sims/clustersim/src/manifests.rs",
-            "tool-sims/simkit/src/yaml/node.rs",
-            "tool-sims/awssim/src/lambda/mappings.rs",
-            "tool-sims/clustersim/src/route.rs",
-        ],
-    );
-}
-
-#[test]
-fn errors_in_yaml() {
-    assert_written(
-        markers::DUPLICATE_KEY,
-        &["tool-sims/simkit/src/yaml/load.rs"],
-    );
-    for error in markers::NODE_ERRORS {
-        assert_written(
-            &format!("\"{error}"),
-            &["tool-sims/simkit/src/yaml/node.rs"],
-        );
-    }
-
-    let object = format!("{{name:?}}{}", markers::INVALID_OBJECT);
-    assert_written(&object, &["tool-sims/clustersim/src/validate/mod.rs"]);
-    let kind = format!(
-        "{}{{kind:?}}{}",
-        markers::UNKNOWN_KIND,
-        markers::KIND_VERSION
-    );
-    assert_written(&kind, &["tool-sims/clustersim/src/kinds.rs"]);
-    let rule = format!("{}{{name}}{}", markers::RULE_GROUP, markers::RULE_NUMBER);
-    assert_written(&rule, &["tool-sims/promsim/src/rules/file.rs"]);
-
-    assert_written(
-        markers::WRONG_TARGET_PORT,
-        &["../exercises/12_containers/k8s_manifests/tests.rs"],
-    );
-    assert_written(
-        markers::PUBLISHED_PORTS,
-        &["../exercises/12_containers/compose_stack/tests.rs"],
-    );
-}
-
-#[test]
-fn errors_in_terraform_and_dockerfiles() {
-    assert_written(
-        markers::DECLARED_TWICE,
-        &["tool-sims/plansim/src/config.rs"],
-    );
-    let function = format!("{{name}}{} ", markers::FAILED_FUNCTION);
-    assert_written(&function, &["tool-sims/plansim/src/functions/mod.rs"]);
-
-    assert_written(
-        markers::FAILED_INSTRUCTION,
-        &["tool-sims/buildsim/src/error.rs"],
-    );
-    assert_written(
-        markers::FAILED_EXEC,
-        &["tool-sims/buildsim/src/shell/mod.rs"],
-    );
-    let tests = ["../exercises/12_containers/docker_multistage/tests.rs"];
-    assert_written(markers::CACHE_MISS, &tests);
-    assert_written(markers::FAILED_HEALTH_CHECK, &tests);
 }
 
 #[test]

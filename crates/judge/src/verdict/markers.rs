@@ -294,71 +294,10 @@ pub const RUST_PANIC: &str = "panicked";
 /// Precedes the value of a panic that the Go kit caught.
 pub const GO_PANIC: &str = "panic: ";
 
-// Errors in a configuration file, which lead to the learner's line
-
-/// Comes between a file's name and a line's number in the errors of `plansim` and `prodsim`.
-pub const LINE_REFERENCE: &str = ", line ";
+// The assertions in the exercises' own tests
 
 /// Precedes the expected value in a message of one line.
 pub const INLINE_EXPECTED: &str = "expected ";
 
 /// Precedes the actual value, after [`INLINE_EXPECTED`].
 pub const INLINE_ACTUAL: &str = " got ";
-
-/// What follows these words is a suggestion or a requirement, as opposed to the learner's text.
-pub const SUGGESTIONS: [&str; 6] = [
-    "(did you mean",
-    "(try ",
-    "; the ",
-    "needs the ",
-    " requires ",
-    ", but the ",
-];
-
-/// Precedes a misspelled key in a note from `learner-files`.
-pub const UNKNOWN_KEY: &str = " the unknown key `";
-
-/// Precedes a key that `simkit` found twice in a YAML mapping.
-pub const DUPLICATE_KEY: &str = "duplicate key `";
-
-/// One of these follows the path of the YAML node that an error from `simkit` is about.
-pub const NODE_ERRORS: [&str; 3] = ["has the ", "must be ", "needs the "];
-
-/// Follows the quoted name of a Kubernetes object that `clustersim` rejects.
-pub const INVALID_OBJECT: &str = " is ";
-
-/// Precedes a manifest's `kind` if `clustersim` doesn't know it.
-pub const UNKNOWN_KIND: &str = "no matches for kind ";
-
-/// Precedes the manifest's `apiVersion`, after [`UNKNOWN_KIND`].
-pub const KIND_VERSION: &str = " in version ";
-
-/// Appears when an exercise's tests find that a Service has the wrong `targetPort`.
-pub const WRONG_TARGET_PORT: &str = "reach a pod on port";
-
-/// Appears when an exercise's tests find that a Compose file has the wrong `ports`.
-pub const PUBLISHED_PORTS: &str = "published ports";
-
-/// Precedes the name of the group in which `promsim` rejects a rule.
-pub const RULE_GROUP: &str = "group ";
-
-/// Precedes the number of that rule.
-pub const RULE_NUMBER: &str = ", rule ";
-
-/// Follows a Terraform address that `plansim` found twice.
-pub const DECLARED_TWICE: &str = " is declared twice";
-
-/// Follows the name of a Terraform function that failed in `plansim`.
-pub const FAILED_FUNCTION: &str = "():";
-
-/// Precedes the Dockerfile instruction that failed in `buildsim`.
-pub const FAILED_INSTRUCTION: &str = "\n  in: ";
-
-/// Precedes the instruction that an exercise's tests blame for a slow rebuild.
-pub const CACHE_MISS: &str = "first step that missed the cache: ";
-
-/// Appears when `buildsim` can't start a container's command.
-pub const FAILED_EXEC: &str = ": exec ";
-
-/// Starts the message of an exercise's test when an image's health check fails.
-pub const FAILED_HEALTH_CHECK: &str = "running the health check";
