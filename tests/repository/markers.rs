@@ -126,7 +126,10 @@ fn comparisons_on_one_line() {
         markers::INLINE_EXPECTED,
         markers::INLINE_ACTUAL
     );
-    assert_written(&comparison, &["tool-sims/clustersim/src/cluster/autoscaler.rs"]);
+    assert_written(
+        &comparison,
+        &["tool-sims/clustersim/src/cluster/autoscaler.rs"],
+    );
 }
 
 #[test]

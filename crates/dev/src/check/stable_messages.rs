@@ -70,10 +70,7 @@ mod tests {
             &recorded,
             &[reworded.clone(), reworded.clone()]
         ));
-        assert!(!has_changed(
-            &recorded,
-            &[reworded.clone(), run("got: 2")]
-        ));
+        assert!(!has_changed(&recorded, &[reworded.clone(), run("got: 2")]));
         assert!(!has_changed(&recorded, &[reworded, recorded.clone()]));
     }
 

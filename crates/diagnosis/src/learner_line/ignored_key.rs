@@ -24,7 +24,12 @@ pub(super) fn find<'t>(notes: &[String], texts: &'t [Text]) -> Option<Line<'t>> 
 fn path_of(line: Line<'_>) -> String {
     let mut keys = Vec::new();
     let mut depth = usize::MAX;
-    for outer in line.file.code().rev().skip_while(|it| it.number > line.number) {
+    for outer in line
+        .file
+        .code()
+        .rev()
+        .skip_while(|it| it.number > line.number)
+    {
         let entry = outer.text.trim_start_matches([' ', '-']);
         let indentation = outer.text.len() - entry.len();
         if let Some((key, _)) = entry.split_once(':')

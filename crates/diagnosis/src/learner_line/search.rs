@@ -135,10 +135,7 @@ pub(super) fn bare_terms(error: &str) -> Vec<&str> {
 }
 
 fn without_suggestion(error: &str) -> &str {
-    let end = ASIDES
-        .iter()
-        .filter_map(|it| error.find(it))
-        .min();
+    let end = ASIDES.iter().filter_map(|it| error.find(it)).min();
     &error[..end.unwrap_or(error.len())]
 }
 

@@ -15,7 +15,9 @@ pub(super) fn find<'t>(message: &str, texts: &[&'t Text]) -> Option<Line<'t>> {
         let headers = Vec::from_iter(lines.filter(|line| is_header(line.text, &words)));
 
         // Two modules can have blocks of the same name.
-        let culprits = headers.iter().filter_map(|header| culprit(*header, &message[end..]));
+        let culprits = headers
+            .iter()
+            .filter_map(|header| culprit(*header, &message[end..]));
         only(culprits).or_else(|| only(headers))
     })
 }
@@ -43,7 +45,10 @@ fn is_header(line: &str, words: &[&str]) -> bool {
 /// Returns the line of a block that has the argument or the value that `error` names.
 fn culprit<'t>(header: Line<'t>, error: &str) -> Option<Line<'t>> {
     let indentation = |line: &Line<'_>| line.text.len() - line.text.trim_start().len();
-    let below = header.file.code().skip_while(|line| line.number <= header.number);
+    let below = header
+        .file
+        .code()
+        .skip_while(|line| line.number <= header.number);
     let body = Vec::from_iter(below.take_while(|line| indentation(line) > indentation(&header)));
 
     let argument = |name: &str| {
@@ -51,7 +56,8 @@ fn culprit<'t>(header: Line<'t>, error: &str) -> Option<Line<'t>> {
         body.iter().find(sets_it)
     };
     let mut terms = quoted_terms(error).into_iter().chain(bare_terms(error));
-    let line = terms.find_map(|term| argument(term).or_else(|| body.iter().find(|it| it.has(term))));
+    let line =
+        terms.find_map(|term| argument(term).or_else(|| body.iter().find(|it| it.has(term))));
     if line.is_none() && header.text.starts_with("output") {
         return argument("value").copied();
     }

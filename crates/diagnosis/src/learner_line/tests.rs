@@ -48,7 +48,10 @@ containers:
         &[
             (5, r#"expected the image "a", got "shop:latest""#),
             (2, "no container is named `a` (try `b`)"),
-            (0, "expected `b` to be ready, got 0\n  0 s  shop:latest starts"),
+            (
+                0,
+                "expected `b` to be ready, got 0\n  0 s  shop:latest starts",
+            ),
             (4, "did not find expected key at line 4 column 5"),
             (0, "did not find expected key at line 99 column 5"),
         ],

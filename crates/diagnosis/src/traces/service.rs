@@ -1,6 +1,8 @@
 //! Reads the log and the stacks in the report of a stage's failure.
 
-use backlings_judge::{CpuUse, Failure, FailureKind, Section, SectionFacts, SectionKind, Trace, Wait};
+use backlings_judge::{
+    CpuUse, Failure, FailureKind, Section, SectionFacts, SectionKind, Trace, Wait,
+};
 
 use super::{LearnerCode, Output, migration, without_stacks};
 use crate::project::Project;
@@ -24,7 +26,7 @@ const MISSING_INPUT: [&str; 10] = [
     "ConnectionReset",
 ];
 
-const OTHER_CONNECTION_NOTE: &str = 
+const OTHER_CONNECTION_NOTE: &str =
     "The logged error may come from a connection that sent nothing, such as the readiness check.";
 
 /// Fills in the failure's trace, and shortens its details to what a person would read.
@@ -102,7 +104,7 @@ impl<'a> Report<'a> {
 
     /// If the test's own client got a complete response, an error about missing input isn't about it.
     fn is_from_other_connection(&self, trace: &Trace) -> bool {
-        let is_cut_short = 
+        let is_cut_short =
             self.failure.is(FailureKind::ClosedConnection) || self.failure.is(FailureKind::Timeout);
 
         self.may_be_from_readiness_check(trace) && self.has_responded() && !is_cut_short
@@ -141,8 +143,14 @@ impl<'a> Report<'a> {
     /// Quotes the log only if the service broke down, because a healthy one logs errors too.
     fn fallback(&self, log: &Output<'_>) -> Option<Trace> {
         let has_crashed = self.failure.is(FailureKind::Crash)
-            || self.has(SectionKind::Process, |it| it.status.is_some_and(|code| code != 0));
-        if has_crashed || self.has(SectionKind::Response, |it| matches!(it.status, Some(500..600))) {
+            || self.has(SectionKind::Process, |it| {
+                it.status.is_some_and(|code| code != 0)
+            });
+        if has_crashed
+            || self.has(SectionKind::Response, |it| {
+                matches!(it.status, Some(500..600))
+            })
+        {
             return log.logged_error().or_else(|| log.last_message());
         }
 
@@ -316,7 +324,12 @@ mod tests {
             let failure = failure(&[traffic(clients), log(&traceback), idle(&stacks)]);
 
             let trace = Report::new(&failure, &code, false).trace().unwrap();
-            assert_eq!(trace.frame.unwrap().line, blamed_line, "{}", failure.details);
+            assert_eq!(
+                trace.frame.unwrap().line,
+                blamed_line,
+                "{}",
+                failure.details
+            );
         }
     }
 

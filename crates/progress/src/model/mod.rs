@@ -96,7 +96,10 @@ pub struct Progress {
 }
 
 /// Writes a key that the progress file always has, even if it is unset.
-fn string_or_empty<S: Serializer>(value: &Option<String>, serializer: S) -> Result<S::Ok, S::Error> {
+fn string_or_empty<S: Serializer>(
+    value: &Option<String>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(value.as_deref().unwrap_or_default())
 }
 

@@ -276,8 +276,7 @@ impl AgendaSources<'_> {
 
     fn onward(&self) -> Onward {
         let mut roadmaps = self.course.roadmaps().iter();
-        let next_roadmap = roadmaps
-            .find(|roadmap| roadmap.after == self.progress.roadmap());
+        let next_roadmap = roadmaps.find(|roadmap| roadmap.after == self.progress.roadmap());
 
         Onward {
             next_roadmap: next_roadmap.map(|roadmap| roadmap.name.clone()),

@@ -1,6 +1,8 @@
 //! Tests for the sizes of an editor's terminal panel, below the code or next to it.
 
-use backlings_judge::{Dependent, Frame, JudgeStep, Section, SectionKind, Trace, TraceKind, Verdict, VerdictKind};
+use backlings_judge::{
+    Dependent, Frame, JudgeStep, Section, SectionKind, Trace, TraceKind, Verdict, VerdictKind,
+};
 use backlings_ui::Size;
 
 use crate::keybindings::Action;

@@ -150,7 +150,10 @@ impl Alertmanager {
             } else {
                 format!("a webhook to {}", webhooks.join(" and "))
             };
-            panic!("{}", toolbed::mismatch(&problem, format!("a webhook to {url}"), actual));
+            panic!(
+                "{}",
+                toolbed::mismatch(&problem, format!("a webhook to {url}"), actual)
+            );
         }
 
         self.server.wait_for(&format!("send {alert} to {url}"), || {

@@ -210,7 +210,10 @@ impl Run<'_> {
     pub fn exits_with(&self, status: i32) -> &Self {
         if self.status != status {
             let problem = Kind::WrongStatus.of("has the wrong exit status".into());
-            self.report(&problem, Some([status, self.status].map(|it| it.to_string())));
+            self.report(
+                &problem,
+                Some([status, self.status].map(|it| it.to_string())),
+            );
         }
         self
     }

@@ -72,7 +72,11 @@ impl Run {
         let object = self.object(kind, name);
         let actual = &object.settings[setting];
         if actual != expected {
-            let problem = mismatch(&format!("{object} has the wrong {setting}"), expected, actual);
+            let problem = mismatch(
+                &format!("{object} has the wrong {setting}"),
+                expected,
+                actual,
+            );
             self.fail(&problem, &topic_of(object));
         }
     }
@@ -88,7 +92,11 @@ impl Run {
         for (setting, expected) in &before.settings {
             let actual = &after.settings[setting];
             if actual != expected {
-                let problem = mismatch(&format!("{before} no longer has the same {setting}"), expected, actual);
+                let problem = mismatch(
+                    &format!("{before} no longer has the same {setting}"),
+                    expected,
+                    actual,
+                );
                 self.fail(&problem, &topic_of(before));
             }
         }
@@ -114,7 +122,10 @@ impl Run {
     fn report_failure(&self, topic: Option<&str>) -> ! {
         let headline = match excerpt::first_cause(&self.stderr) {
             Some(cause) => format!("{} failed: {cause}", self.command),
-            None => test_events::Kind::Exit.of(format!("{} exited with status {}", self.command, self.status)),
+            None => test_events::Kind::Exit.of(format!(
+                "{} exited with status {}",
+                self.command, self.status
+            )),
         };
         self.report(&headline, topic)
     }

@@ -36,9 +36,9 @@ mod tests;
 mod tool;
 mod wrapper;
 
+pub use mismatch::mismatch;
 pub use process::Process;
 pub use serve::{Terminal, serve};
-pub use mismatch::mismatch;
 pub use test_events::running as announce;
 pub use tool::{Output, Tool};
 

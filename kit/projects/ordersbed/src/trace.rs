@@ -79,7 +79,9 @@ impl Trace {
             }
         }
         if repeats > 0 {
-            lines.push(format!("  (the last {period} lines repeat {repeats} more times)"));
+            lines.push(format!(
+                "  (the last {period} lines repeat {repeats} more times)"
+            ));
         }
         if let Some(error) = &*self.last_error.borrow() {
             lines.push(format!("  (at the end, {})", shorten(error)));
@@ -102,7 +104,10 @@ impl Trace {
             print!("{}", SectionKind::Pointer.of(&record));
         }
         let command = format!("backlings run {} --test {test}", replay::stage());
-        print!("{}", SectionKind::Pointer.of(&format!("Replay it with `{command}`.")));
+        print!(
+            "{}",
+            SectionKind::Pointer.of(&format!("Replay it with `{command}`."))
+        );
     }
 
     fn save(&self, test: &str) -> Option<String> {

@@ -8,8 +8,7 @@ use std::time::Duration;
 
 use subprocess::report::{abbreviate, exit_section, log_section, section};
 use subprocess::{
-    Log, PATIENCE, Process, Wait, awaited, has_timed_out, poll_silently,
-    record_timeout,
+    Log, PATIENCE, Process, Wait, awaited, has_timed_out, poll_silently, record_timeout,
 };
 
 const MAX_NOTES: usize = 12;

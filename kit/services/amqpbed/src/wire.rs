@@ -30,7 +30,8 @@ const PERSISTENT: u8 = 2;
 pub(crate) type Method = (u16, u16);
 
 pub(crate) const CONNECTION_START: Method = (connection::CLASS_ID, connection::Start::METHOD_ID);
-pub(crate) const CONNECTION_START_OK: Method = (connection::CLASS_ID, connection::StartOk::METHOD_ID);
+pub(crate) const CONNECTION_START_OK: Method =
+    (connection::CLASS_ID, connection::StartOk::METHOD_ID);
 pub(crate) const CONNECTION_TUNE_OK: Method = (connection::CLASS_ID, connection::TuneOk::METHOD_ID);
 pub(crate) const CONNECTION_OPEN: Method = (connection::CLASS_ID, connection::Open::METHOD_ID);
 pub(crate) const CONNECTION_CLOSE: Method = (connection::CLASS_ID, connection::Close::METHOD_ID);
@@ -75,7 +76,11 @@ impl Frame {
             mandatory: true,
             immediate: false,
         });
-        let mode = if message.is_persistent { PERSISTENT } else { TRANSIENT };
+        let mode = if message.is_persistent {
+            PERSISTENT
+        } else {
+            TRANSIENT
+        };
         let header = AMQPContentHeader {
             class_id: basic::CLASS_ID,
             body_size: message.body.len() as u64,
@@ -267,7 +272,11 @@ mod tests {
             };
 
             let mut content = Content::start(&mut Decoder(b"\0\0")).unwrap();
-            assert!(content.add(&Frame::new(&AMQPFrame::Header(1, header))).unwrap());
+            assert!(
+                content
+                    .add(&Frame::new(&AMQPFrame::Header(1, header)))
+                    .unwrap()
+            );
             assert_eq!(content.message.is_persistent, expected);
         }
     }

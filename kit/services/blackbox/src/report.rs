@@ -196,7 +196,9 @@ fn request_lines(transcript: &Transcript, exchange: &Arc<Exchange>) -> Vec<Strin
 
 fn response_section(exchange: &Exchange) -> String {
     let status = exchange.status().map(i32::from);
-    section_with("Response:", &[response_line(exchange)], |it| it.status(status))
+    section_with("Response:", &[response_line(exchange)], |it| {
+        it.status(status)
+    })
 }
 
 fn response_line(exchange: &Exchange) -> String {
@@ -239,7 +241,9 @@ fn exchange_log(transcript: &Transcript, step: usize, exchange: &Exchange) -> St
 
 fn crash_log(label: &str, lines: &[String]) -> String {
     if lines.is_empty() {
-        return section_with(label, &["(the service printed nothing)"], |it| it.placeholder(true));
+        return section_with(label, &["(the service printed nothing)"], |it| {
+            it.placeholder(true)
+        });
     }
     log_section(label, lines)
 }

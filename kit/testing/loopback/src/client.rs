@@ -301,7 +301,8 @@ impl Client {
                  response in an unflushed buffer?",
             ),
         };
-        let message = format!("expected {what}, but {how}\n  received so far: {had}\n  hint: {hint}");
+        let message =
+            format!("expected {what}, but {how}\n  received so far: {had}\n  hint: {hint}");
         self.fail(&kind.of(message))
     }
 

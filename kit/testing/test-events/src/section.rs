@@ -150,14 +150,19 @@ mod tests {
     #[test]
     fn the_shared_examples_are_written_exactly() {
         let written = [
-            Section::new(SectionKind::Traffic, "Traffic:").clients(1).key_line(Some(1)).lay_out(&["ann connects", "ann sends \"hi\""]),
+            Section::new(SectionKind::Traffic, "Traffic:")
+                .clients(1)
+                .key_line(Some(1))
+                .lay_out(&["ann connects", "ann sends \"hi\""]),
             Section::new(SectionKind::Actual, "Received:")
                 .placeholder(true)
                 .lay_out(&["nothing"]),
             Section::new(SectionKind::Response, "Response:")
                 .status(Some(500))
                 .lay_out(&["500 {}"]),
-            Section::new(SectionKind::Stacks, "Stacks:").activity(Activity::Busy).lay_out(&["The program is using the CPU.", ""]),
+            Section::new(SectionKind::Stacks, "Stacks:")
+                .activity(Activity::Busy)
+                .lay_out(&["The program is using the CPU.", ""]),
             Section::new(SectionKind::Pointer, "").lay_out(&["Diagram: timeline.html"]),
         ];
 

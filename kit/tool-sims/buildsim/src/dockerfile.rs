@@ -152,7 +152,10 @@ pub(crate) fn start(instruction: &Instruction) -> Option<usize> {
 
 /// Formats an instruction of the Dockerfile `text` on one line, for error messages.
 pub(crate) fn describe(text: &str, instruction: &Instruction) -> String {
-    let is_command = matches!(instruction, Instruction::Cmd(_) | Instruction::Entrypoint(_));
+    let is_command = matches!(
+        instruction,
+        Instruction::Cmd(_) | Instruction::Entrypoint(_)
+    );
     let Some(start) = start(instruction).filter(|_| !is_command) else {
         return "the image configuration".into();
     };

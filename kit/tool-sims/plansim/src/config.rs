@@ -168,85 +168,85 @@ fn declare_block(module: &mut Module, block: &Block) -> Result<()> {
         Some(_) => fail!(Invalid, "{address} is declared twice"),
         None => Ok(()),
     };
-        let (body, labels) = (
-            &block.body,
-            block
-                .labels
-                .iter()
-                .map(|label| label.as_str())
-                .collect::<Vec<_>>(),
-        );
-        match (block.ident.as_str(), labels.as_slice()) {
-            ("variable", [name]) if RESERVED.split(' ').any(|word| word == *name) => {
-                fail!(Invalid, "the variable name `{name}` is reserved")
-            }
-            ("variable", [name]) => {
-                only(
-                    body,
-                    "type default description sensitive nullable ephemeral deprecated validation{}",
-                )?;
-                add(format!("var.{name}"), body)?;
-            }
-            ("output", [name]) => {
-                only(
-                    body,
-                    "value type description sensitive ephemeral deprecated depends_on precondition{}",
-                )?;
-                add(format!("output.{name}"), body)?;
-            }
-            ("locals", []) => {
-                if let Some(inner) = body.blocks().next() {
-                    let name = inner.ident.as_str();
-                    note::ignored(format!(
-                        "the block `{name}` in `locals`, which needs an `=`"
-                    ));
-                }
-                for line in body.attributes() {
-                    let value = Attribute::new(hcl_edit::Ident::new("value"), line.value.clone());
-                    add(
-                        format!("local.{}", line.key.as_str()),
-                        &Body::builder().attribute(value).build(),
-                    )
-                    .map_err(|error| error.near(line))?;
-                }
-            }
-            ("terraform", []) => {
-                settings::check(body)?;
-                for backend in body.get_blocks("backend") {
-                    add(
-                        format!(
-                            "backend.{}",
-                            backend.labels.first().map_or("", |label| label.as_str())
-                        ),
-                        &backend.body,
-                    )?;
-                }
-            }
-            ("provider", _) if body.has_attribute("alias") => {
-                return unsupported(
-                    "provider aliases",
-                    "Use one `provider` block, without `alias`.",
-                );
-            }
-            (kind @ ("module" | "provider"), [name]) => add(format!("{kind}.{name}"), body)?,
-            ("resource", [kind, name]) => add(format!("{kind}.{name}"), body)?,
-            ("data", [kind, name]) => add(format!("data.{kind}.{name}"), body)?,
-            // These blocks can be ignored: an empty state has nothing to move or remove, and checks
-            // only produce warnings.
-            ("moved" | "removed", []) | ("check", [_]) => {
-                note::ignored(format!("`{}` blocks", block.ident.as_str()))
-            }
-            (kind @ ("import" | "ephemeral" | "action"), _) => {
-                return unsupported(
-                    format!("`{kind}` blocks"),
-                    "Remove the block, and declare what you need as an ordinary resource.",
-                );
-            }
-            (kind, _) => fail!(
-                Invalid,
-                "there is no `{kind}` block with {} label(s)",
-                labels.len()
-            ),
+    let (body, labels) = (
+        &block.body,
+        block
+            .labels
+            .iter()
+            .map(|label| label.as_str())
+            .collect::<Vec<_>>(),
+    );
+    match (block.ident.as_str(), labels.as_slice()) {
+        ("variable", [name]) if RESERVED.split(' ').any(|word| word == *name) => {
+            fail!(Invalid, "the variable name `{name}` is reserved")
         }
+        ("variable", [name]) => {
+            only(
+                body,
+                "type default description sensitive nullable ephemeral deprecated validation{}",
+            )?;
+            add(format!("var.{name}"), body)?;
+        }
+        ("output", [name]) => {
+            only(
+                body,
+                "value type description sensitive ephemeral deprecated depends_on precondition{}",
+            )?;
+            add(format!("output.{name}"), body)?;
+        }
+        ("locals", []) => {
+            if let Some(inner) = body.blocks().next() {
+                let name = inner.ident.as_str();
+                note::ignored(format!(
+                    "the block `{name}` in `locals`, which needs an `=`"
+                ));
+            }
+            for line in body.attributes() {
+                let value = Attribute::new(hcl_edit::Ident::new("value"), line.value.clone());
+                add(
+                    format!("local.{}", line.key.as_str()),
+                    &Body::builder().attribute(value).build(),
+                )
+                .map_err(|error| error.near(line))?;
+            }
+        }
+        ("terraform", []) => {
+            settings::check(body)?;
+            for backend in body.get_blocks("backend") {
+                add(
+                    format!(
+                        "backend.{}",
+                        backend.labels.first().map_or("", |label| label.as_str())
+                    ),
+                    &backend.body,
+                )?;
+            }
+        }
+        ("provider", _) if body.has_attribute("alias") => {
+            return unsupported(
+                "provider aliases",
+                "Use one `provider` block, without `alias`.",
+            );
+        }
+        (kind @ ("module" | "provider"), [name]) => add(format!("{kind}.{name}"), body)?,
+        ("resource", [kind, name]) => add(format!("{kind}.{name}"), body)?,
+        ("data", [kind, name]) => add(format!("data.{kind}.{name}"), body)?,
+        // These blocks can be ignored: an empty state has nothing to move or remove, and checks
+        // only produce warnings.
+        ("moved" | "removed", []) | ("check", [_]) => {
+            note::ignored(format!("`{}` blocks", block.ident.as_str()))
+        }
+        (kind @ ("import" | "ephemeral" | "action"), _) => {
+            return unsupported(
+                format!("`{kind}` blocks"),
+                "Remove the block, and declare what you need as an ordinary resource.",
+            );
+        }
+        (kind, _) => fail!(
+            Invalid,
+            "there is no `{kind}` block with {} label(s)",
+            labels.len()
+        ),
+    }
     Ok(())
 }

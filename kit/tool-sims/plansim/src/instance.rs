@@ -47,11 +47,7 @@ pub(crate) struct Instance<'a> {
     caller_source: Option<&'a Source>,
 }
 
-pub(crate) fn evaluate(
-    modules: &Modules,
-    run: &Run,
-    applied: bool,
-) -> Result<Plan> {
+pub(crate) fn evaluate(modules: &Modules, run: &Run, applied: bool) -> Result<Plan> {
     let Some(module) = modules.by_folder.get("") else {
         fail!(Invalid, "there is no root module");
     };
@@ -268,7 +264,9 @@ impl<'a> Instance<'a> {
 
     fn variable(&self, name: &str, body: &Body) -> Result<Value> {
         let given = match &self.caller {
-            Some((scope, call)) => optional(scope, call, name).map_err(|error| error.in_source(self.caller_source))?,
+            Some((scope, call)) => {
+                optional(scope, call, name).map_err(|error| error.in_source(self.caller_source))?
+            }
             None => self.pass.values.to_map()?.get(name).cloned(),
         };
         let nullable = optional(&Scope::default(), body, "nullable")? != Some(Value::Bool(false));

@@ -37,7 +37,9 @@ fn line_of_error(manifests: &str, error: &str) -> Option<usize> {
     paths(error).find_map(|(path, complaint)| {
         best_line(objects.iter().filter_map(|(document, object)| {
             let found = document.follow(path, complaint)?;
-            let names_kind = object["kind"].as_str().is_some_and(|it| has_term(error, it));
+            let names_kind = object["kind"]
+                .as_str()
+                .is_some_and(|it| has_term(error, it));
             let names_object = error.contains(&format!("{} is ", object["metadata"]["name"]));
             Some(((names_kind, names_object, found.evidence), found.line))
         }))
@@ -79,11 +81,26 @@ spec:
     targetPort: 80
 ";
         for (error, expected) in [
-            (r#"no matches for kind "Deployment" in version "v1""#, Some(3)),
-            ("The Deployment is invalid: spec.containers[0].image: Required value", Some(7)),
-            (r#"unknown field "spec.containers[1].ports[0].containerport""#, Some(9)),
-            ("The Service is invalid: spec.selector: Required value", Some(12)),
-            ("as a Service: cannot unmarshal spec.ports: invalid type", Some(13)),
+            (
+                r#"no matches for kind "Deployment" in version "v1""#,
+                Some(3),
+            ),
+            (
+                "The Deployment is invalid: spec.containers[0].image: Required value",
+                Some(7),
+            ),
+            (
+                r#"unknown field "spec.containers[1].ports[0].containerport""#,
+                Some(9),
+            ),
+            (
+                "The Service is invalid: spec.selector: Required value",
+                Some(12),
+            ),
+            (
+                "as a Service: cannot unmarshal spec.ports: invalid type",
+                Some(13),
+            ),
             ("spec.selector: Required value", None),
         ] {
             assert_eq!(line_of_error(manifests, error), expected, "{error}");

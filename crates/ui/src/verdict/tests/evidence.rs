@@ -121,7 +121,10 @@ fn a_value_that_is_cut_after_a_full_row_ends_with_the_mark() {
 fn the_end_of_a_call_log_or_a_timeline_comes_before_seeds_and_paths() {
     let list = format!("Timeline of a comment:\n{}", numbered("  event", 12));
     let diagram = Section::new(SectionKind::Pointer, "", "Diagram: timeline.html");
-    for events in [events("Calls: ", 12), Section::new(SectionKind::Other, "", &list)] {
+    for events in [
+        events("Calls: ", 12),
+        Section::new(SectionKind::Other, "", &list),
+    ] {
         let details = [events, diagram.clone()];
         let verdict = stage_failure("it failed\nthis was case 1 of 1: rerun it", &details);
 
@@ -158,7 +161,10 @@ fn an_injected_fault_stays_with_the_end_of_a_transcript() {
     let calls = numbered("  call", 20).replace("call 03", "! the response is lost");
     let mut transcript = Section::new(SectionKind::Events, "", &format!("  transcript:\n{calls}"));
     transcript.facts.key_line = Some(3);
-    let details = [transcript, Section::new(SectionKind::Pointer, "", "Replay it.")];
+    let details = [
+        transcript,
+        Section::new(SectionKind::Pointer, "", "Replay it."),
+    ];
     let shown = panel(&stage_failure("an order was charged twice", &details));
     assert_shows(&shown, &["! the response is lost", "call 20"]);
 }

@@ -155,7 +155,10 @@ fn expect_body(response: &Response, expected: &Value, message: &str) {
             let value = body
                 .pointer(&pointer)
                 .map_or("nothing".into(), Value::to_string);
-            print!("{}", section(label, &[format!("{value:.200} at {pointer}")]));
+            print!(
+                "{}",
+                section(label, &[format!("{value:.200} at {pointer}")])
+            );
         }
         response.fail(&format!("{message}, but {pointer} is wrong"));
     }

@@ -126,7 +126,9 @@ pub(super) fn declared<'v>(
 ) -> Result<Node<'v>> {
     let all = top.at(&format!("{kind}s"));
     if all.value.get(name).is_none() && (kind, name) != ("network", "default") {
-        return Err(user.error(&format!("refers to undefined {kind} {name}")).into());
+        return Err(user
+            .error(&format!("refers to undefined {kind} {name}"))
+            .into());
     }
     let external = &all.value[name]["external"];
     if schema::is_true(external) || external.is_object() {

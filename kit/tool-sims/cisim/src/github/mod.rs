@@ -31,7 +31,11 @@ pub fn validate(source: &str) -> Result<()> {
         project: Project::Rust,
         scenario: Scenario::new(Event::Push("main")),
     };
-    syntax::check(&yaml::parse(source, yaml::Dialect::Core)?, source, &simulation)
+    syntax::check(
+        &yaml::parse(source, yaml::Dialect::Core)?,
+        source,
+        &simulation,
+    )
 }
 
 /// Simulates a workflow of the Rust project in a scenario, given its file name and contents.

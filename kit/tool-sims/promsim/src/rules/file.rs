@@ -23,7 +23,10 @@ pub(super) fn parse(source: &str) -> Result<Vec<(Rule, Group)>> {
         group.keys("name interval query_offset limit labels rules")?;
         let name = group.required("name")?.text()?;
         if name.is_empty() || !names.insert(name.clone()) {
-            return reject(&group.at("name"), &format!("each group needs a unique name, got {name:?}"));
+            return reject(
+                &group.at("name"),
+                &format!("each group needs a unique name, got {name:?}"),
+            );
         }
         let limit = group.get("limit").map_or(Ok(0), |limit| limit.int())?;
         let settings = Group {
@@ -51,17 +54,24 @@ fn rule(group: &Node, entry: &Node) -> Result<Rule> {
         return reject(entry, "expected either `alert` or `record`, with a name");
     }
     if record.contains(['{', '}']) {
-        return reject(&entry.at("record"), "a recording rule's name can't contain braces; use `labels`");
+        return reject(
+            &entry.at("record"),
+            "a recording rule's name can't contain braces; use `labels`",
+        );
     }
     let expr = entry.required("expr")?.text()?;
     let blame_expr = |error: &Error| entry.at("expr").blame(error);
     if expr.contains("ALERTS_FOR_STATE") {
-        return unsupported("the ALERTS_FOR_STATE series", "Use ALERTS instead.").inspect_err(blame_expr);
+        return unsupported("the ALERTS_FOR_STATE series", "Use ALERTS instead.")
+            .inspect_err(blame_expr);
     }
     let mut labels = texts(&group.at("labels"))?;
     labels.extend(texts(&entry.at("labels"))?);
     if labels.contains_key(NAME) || labels.contains_key("") {
-        return reject(&entry.at("labels"), &format!("a label's name can't be empty or {NAME}"));
+        return reject(
+            &entry.at("labels"),
+            &format!("a label's name can't be empty or {NAME}"),
+        );
     }
     let rule = Rule {
         records: alert.is_empty(),

@@ -51,7 +51,7 @@ fn a_syntax_error_shows_the_line_and_the_cause() {
 #[test]
 fn a_wrong_value_is_reported_with_its_path() {
     let value = json!({"db": {"ports": [{"target": "x"}], "imgae": 1}});
-    let db = Node::root(&value).at("db");
+    let db = Node::root(&value, "").at("db");
     assert_eq!(
         db.at("ports").items().unwrap()[0]
             .at("target")
@@ -69,7 +69,7 @@ fn a_wrong_value_is_reported_with_its_path() {
 #[test]
 fn an_unquoted_exclamation_mark_is_named_as_the_cause() {
     for source in ["if: !cancelled()", "if: !contains(a, 'b')", "if: !a|b"] {
-        let text = parse(source, Core).and_then(|value| Node::root(&value).at("if").text());
+        let text = parse(source, Core).and_then(|value| Node::root(&value, "").at("if").text());
 
         let error = text.unwrap_err();
         assert!(error.0.contains("leading `!` as a tag"), "{error}");
