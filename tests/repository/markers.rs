@@ -120,6 +120,19 @@ fn text_that_is_rewritten_or_ranked() {
 }
 
 #[test]
+fn what_exercises_write_by_themselves() {
+    let assert_in = |marker: &str, exercise: &str| {
+        assert_written(marker, &[&format!("../exercises/{exercise}/tests.rs")]);
+    };
+
+    assert_in(markers::OWN_EXPECTED, "16_security/cvss_score");
+    assert_in(markers::OWN_ACTUAL, "16_security/cvss_score");
+    assert_in(markers::OWN_INPUT.trim_start(), "00_warm_up/listen_address");
+    assert_in(markers::OWN_LIMITS[0], "20_coding_practice/min_stack");
+    assert_in(markers::OWN_LIMITS[1], "01_data_structures/union_find");
+}
+
+#[test]
 fn comparisons_on_one_line() {
     let comparison = format!(
         "{}{{expected:?}},{}",

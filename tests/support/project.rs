@@ -66,7 +66,9 @@ impl TestProject {
         let project = Self::course(&[]);
         fs::create_dir_all(project.workspace().join("exercises")).unwrap();
         let (mut store, _) = Store::open(&Workspace::at(&project.workspace()).state()).unwrap();
-        store.update(|it| it.course = "official".into()).unwrap();
+        store
+            .update(|it| it.course = Some("official".into()))
+            .unwrap();
         if !choices.is_empty() {
             project.succeed(&[&["roadmap"], choices].concat());
         }

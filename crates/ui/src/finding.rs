@@ -21,7 +21,7 @@ impl Finding {
     pub(crate) fn update(&mut self, step: &JudgeStep) -> bool {
         let (finding, is_new) = match step {
             _ if matches!(self, Self::Failure(_)) => return false,
-            JudgeStep::Failed(failure) => (Self::Failure(Box::new(failure.clone())), true),
+            JudgeStep::Failed(failure) => (Self::Failure(failure.clone()), true),
             JudgeStep::OpenPartPassed(number) => (Self::PartPassed(*number), true),
             JudgeStep::TestWaiting(Some(wait)) => {
                 let deadline = Instant::now() + wait.remaining;

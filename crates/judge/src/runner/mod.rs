@@ -454,7 +454,7 @@ impl<'a> TestRunner<'a> {
                 && let Some(failure) = self.take_failure(test, &output.events)
             {
                 reported.insert(test.name.clone());
-                on(JudgeStep::Failed(failure));
+                on(JudgeStep::Failed(Box::new(failure)));
             }
         }
     }

@@ -184,7 +184,7 @@ impl<'a> Scheduler<'a> {
             && let Some(failure) = self.failures.get(test)
         {
             self.reported.failure = Some(test.into());
-            on(JudgeStep::Failed(failure.clone()));
+            on(JudgeStep::Failed(Box::new(failure.clone())));
         }
 
         if !self.reported.has_open_part_ended

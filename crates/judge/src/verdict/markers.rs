@@ -58,7 +58,19 @@ pub const DESIGN_SUMMARY: &str = "The design meets every target";
 /// Starts the note in which `learner-tests` reports a performance ticket's figures, also with a pass.
 pub const MEASUREMENT: &str = "Measured: ";
 
-// A comparison in an exercise's own assertion, which leads to the learner's line
+// What some exercises' own tests write
+
+/// Follows the input, and starts the expected value.
+pub const OWN_EXPECTED: &str = "\nexpected: ";
+
+/// Starts the actual value, after [`OWN_EXPECTED`].
+pub const OWN_ACTUAL: &str = "\nactual: ";
+
+/// Starts a line that names the input, after a panic's message.
+pub const OWN_INPUT: &str = "\nwhile testing: ";
+
+/// Appear when code exceeds a limit on its work.
+pub const OWN_LIMITS: [&str; 2] = ["operations on elements", "exceeded the limit of "];
 
 /// Precedes the expected value in a message of one line.
 pub const INLINE_EXPECTED: &str = "expected ";

@@ -52,7 +52,7 @@ pub enum JudgeStep {
         passed: usize,
     },
     /// A test failed while others may still be running. Only interactive runs report this.
-    Failed(Failure),
+    Failed(Box<Failure>),
     /// The wait that matters most among a project's running tests, or `None` once no test is waiting.
     TestWaiting(Option<Box<Wait>>),
     /// The tests of a project's open part, which has this number, have passed. Those of the earlier parts

@@ -122,7 +122,7 @@ pub(crate) fn detour_note(
 
     Some(Note::Detour {
         project: project.into(),
-        roadmap: roadmap.clone(),
+        roadmap: roadmap.into(),
     })
 }
 

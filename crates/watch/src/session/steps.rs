@@ -24,7 +24,7 @@ impl Session {
 
         match new {
             JudgeStep::Failed(new) if failure.is_none() && !new.is_todo() => {
-                *failure = Some(Box::new(new));
+                *failure = Some(new);
                 self.withdraw_unconfirmed_part();
                 self.refresh_pager();
             }

@@ -12,7 +12,7 @@ var firstBadVersion = problem.Func("firstBadVersion(%s), where the versions from
 	calls := 0
 	return answer.UnderTest(n, func(version int) bool {
 		if calls++; calls > 100 {
-			problem.Reject("called isBadVersion more than 100 times")
+			problem.OverBudget("called isBadVersion more than 100 times")
 		}
 		return version >= firstBad
 	})

@@ -15,7 +15,7 @@ var solution = problem.Func("solution(knows)(%s), where knows(a, b) reads row a 
 			problem.Reject("called knows(%d, %d), but the people are numbered from 0 to %d", a, b, n-1)
 		}
 		if calls++; calls > 5*n {
-			problem.Reject("called knows more than %d times", 5*n)
+			problem.OverBudget("called knows more than %d times", 5*n)
 		}
 		return matrix[a][b] == 1
 	})(n)

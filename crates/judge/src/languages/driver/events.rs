@@ -166,7 +166,9 @@ impl Report {
 
                 kit_events.update();
                 let reported = &kit_events.report.failures;
-                on(JudgeStep::Failed(reported.describe(&name, failure.clone())));
+                on(JudgeStep::Failed(Box::new(
+                    reported.describe(&name, failure.clone()),
+                )));
                 self.end(name, TestResult::Described(failure));
             }
         }

@@ -203,7 +203,7 @@ fn run_batches<'b>(
         if judge.plan.interactive
             && let Some(failure) = result.failures.first()
         {
-            request.report(JudgeStep::Failed(failure.clone()));
+            request.report(JudgeStep::Failed(Box::new(failure.clone())));
         }
         results.push((batch, result));
         done += batch.size;

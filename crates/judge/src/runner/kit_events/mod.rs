@@ -3,6 +3,7 @@
 //! The learner's code can write to that file too, so everything that is kept of it has a limit.
 
 mod failures;
+mod own_wording;
 mod sections;
 #[cfg(test)]
 mod tests;

@@ -31,7 +31,10 @@ fn the_first_real_failure_is_shown_while_the_tests_run() {
         ..failure()
     };
     for one in [todo, failure()] {
-        play.event(Event::Step(play.running(), JudgeStep::Failed(one)));
+        play.event(Event::Step(
+            play.running(),
+            JudgeStep::Failed(Box::new(one)),
+        ));
     }
     assert!(play.screen().contains("3 were removed"));
 }
@@ -47,7 +50,10 @@ fn the_full_view_follows_the_run_in_progress() {
         message: "too many messages".into(),
         ..failure()
     };
-    play.event(Event::Step(play.running(), JudgeStep::Failed(new)));
+    play.event(Event::Step(
+        play.running(),
+        JudgeStep::Failed(Box::new(new)),
+    ));
     let screen = play.screen();
     assert!(screen.contains("too many messages"), "{screen}");
     assert!(!screen.contains("3 were removed"), "{screen}");
