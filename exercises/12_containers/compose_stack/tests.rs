@@ -27,7 +27,9 @@ fn port_8000_maps_to_the_shop() {
                 && ["127.0.0.1", "0.0.0.0"].contains(&port.address.to_string().as_str())
         ),
         "{}",
-        about_ports(format!("connecting to 127.0.0.1:8000: expected to reach port 8080 of `shop`, got these published ports: {ports:?}"))
+        about_ports(format!(
+            "connecting to 127.0.0.1:8000: expected to reach port 8080 of `shop`, got these published ports: {ports:?}"
+        ))
     );
 }
 
@@ -40,12 +42,14 @@ fn nothing_else_is_published() {
                     && (port.published, port.target, port.tcp) == (8000, 8080, true)
                     && port.address.is_loopback(),
                 "{}",
-                about_ports(format!("published ports: expected only 127.0.0.1:8000:8080/tcp for `shop`, got {}:{}:{}/{} for `{}`",
-                port.address,
-                port.published,
-                port.target,
-                if port.tcp { "tcp" } else { "udp" },
-                service.name))
+                about_ports(format!(
+                    "published ports: expected only 127.0.0.1:8000:8080/tcp for `shop`, got {}:{}:{}/{} for `{}`",
+                    port.address,
+                    port.published,
+                    port.target,
+                    if port.tcp { "tcp" } else { "udp" },
+                    service.name
+                ))
             );
         }
     }

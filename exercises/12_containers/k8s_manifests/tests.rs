@@ -39,7 +39,13 @@ fn a_request_to_the_service_reaches_the_shop() {
     assert!(
         port == 8080,
         "{}",
-        learner_files::blame_key("manifests.yaml", "targetPort", format!("a request to http://shop:80: expected it to reach a pod on port 8080, got port {port}"))
+        learner_files::blame_key(
+            "manifests.yaml",
+            "targetPort",
+            format!(
+                "a request to http://shop:80: expected it to reach a pod on port 8080, got port {port}"
+            )
+        )
     );
 }
 
