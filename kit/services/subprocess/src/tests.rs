@@ -145,7 +145,10 @@ fn reporter() {
     let program = Process::spawn(shell, &log).unwrap();
     crate::poll_silently(STARTUP_LIMIT, || log.lines().pop()).unwrap();
 
-    let events = || fs::read_to_string(env::var(EVENTS_VARIABLE).unwrap()).ok();
+    let events = || {
+        let events = fs::read_to_string(env::var(EVENTS_VARIABLE).unwrap()).unwrap();
+        (!events.is_empty()).then_some(events)
+    };
     let wait = program.begin_wait("a greeting", STARTUP_LIMIT);
     crate::poll_silently(STARTUP_LIMIT, events).unwrap();
     drop(wait);
@@ -171,7 +174,10 @@ fn a_long_wait_is_reported_without_touching_the_programs_log() {
     let dir = TempDir::create();
     let mut command = Command::new(env::current_exe().unwrap());
     command.args(["--ignored", "--exact", "tests::reporter"]);
-    command.env(EVENTS_VARIABLE, dir.path().join("events"));
+    let events = dir.path().join("events");
+    fs::write(&events, "").unwrap();
+    command.env(EVENTS_VARIABLE, events);
+    command.env("BACKLINGS_WAITS", "1");
     command.env("BACKLINGS_STACK_SIGNAL", libc::SIGURG.to_string());
 
     let output = command.output().unwrap();

@@ -155,12 +155,17 @@ impl<'t> DeserializeSeed<'t> for Probe<'_> {
     }
 }
 
-/// A scalar is always an error, because no method accepts one.
+/// A string is passed over, because the path may continue in a later key, such as `app.io` after `app`. No method
+/// accepts any other scalar, so the search ends there.
 impl<'t> Visitor<'t> for Probe<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        f.write_str("a mapping or a list")
+        f.write_str("a mapping, a list or a string")
+    }
+
+    fn visit_str<E: de::Error>(self, _: &str) -> Result<(), E> {
+        self.stop_at_end().map(drop)
     }
 
     fn visit_seq<A: SeqAccess<'t>>(self, mut from: A) -> Result<(), A::Error> {
