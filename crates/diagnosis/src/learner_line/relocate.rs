@@ -16,6 +16,7 @@ pub fn relocate_failure(
     sources: &Sources,
     failure: &mut Failure,
 ) {
+    remove_library_notices(failure);
     remove_citation(failure);
     remove_trivial_stack(failure);
 
@@ -40,6 +41,16 @@ pub fn relocate_failure(
         failure.location = Some(script);
     } else if !is_useful(workspace, location, sources) {
         failure.location = None;
+    }
+}
+
+/// Removes shuttle's notices, which only distract from the failure. The records' hashes include them.
+fn remove_library_notices(failure: &mut Failure) {
+    const NOTICES: [&str; 2] = ["Test deadlocked, and SHUTTLE_", "test panicked in task '"];
+    let is_notice = |line: &str| NOTICES.iter().any(|notice| line.starts_with(notice));
+
+    for text in [&mut failure.message, &mut failure.output] {
+        *text = Vec::from_iter(text.lines().filter(|line| !is_notice(line))).join("\n");
     }
 }
 
@@ -191,6 +202,20 @@ mod tests {
     use backlings_judge::{Frame, TraceKind};
 
     use super::*;
+
+    #[test]
+    fn shuttles_notices_are_not_shown() {
+        let mut failure = Failure {
+            message: "deadlock\ntest panicked in task 'main-thread'\nin: a story".into(),
+            output: "mine\nTest deadlocked, and SHUTTLE_CAPTURE_BACKTRACE is not set.".into(),
+            ..Failure::default()
+        };
+
+        remove_library_notices(&mut failure);
+
+        assert_eq!(failure.message, "deadlock\nin: a story");
+        assert_eq!(failure.output, "mine");
+    }
 
     #[test]
     fn output_that_repeats_the_location_is_left_out() {

@@ -162,7 +162,7 @@ pub fn failure(test: String, output: &str, reason: Option<String>) -> Failure {
             test,
             message: panic.message,
             location: Some(panic.location),
-            output: without_library_notices(&panic.rest),
+            output: panic.rest,
             ..Failure::default()
         };
     }
@@ -198,16 +198,6 @@ pub(super) fn separate_late_output(failure: &mut Failure) {
         let late = failure.message.split_off(input_end + line_end);
         failure.output.push_str(&late);
     }
-}
-
-/// Removes shuttle's notices, which only distract from the failure.
-fn without_library_notices(output: &str) -> String {
-    const NOTICES: [&str; 2] = ["Test deadlocked, and SHUTTLE_", "test panicked in task '"];
-    let kept: Vec<&str> = output
-        .lines()
-        .filter(|line| !NOTICES.iter().any(|notice| line.starts_with(notice)))
-        .collect();
-    kept.join("\n")
 }
 
 /// A panic parsed from a test's output.
@@ -336,14 +326,6 @@ fn message_length(text: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn shuttles_notices_are_not_shown() {
-        let output = "mine\nTest deadlocked, and SHUTTLE_CAPTURE_BACKTRACE is not set.\n\
-            test panicked in task 'main-thread'\n\
-            thread 't' panicked at a.rs:1:1:\ndeadlock\n";
-        assert_eq!(failure("t".into(), output, None).output, "mine");
-    }
 
     #[test]
     fn a_panic_in_a_task_is_located_in_the_task() {

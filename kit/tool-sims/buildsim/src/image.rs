@@ -129,8 +129,12 @@ impl Image {
         if shop_answers {
             shell.serving = Serving::Shop;
         }
-        run(&mut shell, &self.healthcheck)
-            .inspect_err(|error| error.blame(self.healthcheck_place.as_ref()))?;
+        run(&mut shell, &self.healthcheck).inspect_err(|error| {
+            // What keeps the program from starting usually fails its health check too.
+            if self.start().is_ok() {
+                error.blame(self.healthcheck_place.as_ref());
+            }
+        })?;
         Ok(shell.events.asked_for_health)
     }
 
