@@ -59,7 +59,6 @@ var configureRuntime = sync.OnceFunc(func() {
 	debug.SetMaxStack(1 << 30)
 })
 
-
 // Reject fails the running call from inside a wrapper, a fake or a sequence. The message takes the
 // place of the actual result, as in "a graph with the unknown value 7".
 func Reject(format string, args ...any) { panic(rejection{actual: fmt.Sprintf(format, args...)}) }

@@ -126,6 +126,27 @@ fn simulated() {
 }
 
 #[test]
+fn a_failure_points_to_the_line_that_a_simulator_reports() {
+    let tests = r#"
+#[test]
+fn simulated() {
+    report("{'event':'failure','quote':'an error that was recovered from','place':'ci.yml:1'}");
+    report("{'event':'failure','quote':'the runner is unknown','place':'ci.yml:2'}");
+    panic!("the runner is unknown");
+}
+"#;
+    let project = project_with_tests("ci.yml", "", &[tests, REPORT_EVENT].concat());
+    let file = project
+        .workspace()
+        .join("exercises/01_basics/config/ci.yml");
+    write(&file, "name: CI\nruns-on: toaster\n");
+
+    let text = project.fail(1, &["run", "config"]);
+    assert!(text.contains("config/ci.yml:2"), "{text}");
+    assert!(text.contains("runs-on: toaster"), "{text}");
+}
+
+#[test]
 fn a_simulators_limitation_is_not_a_failed_attempt() {
     let tests = format!(
         "mod note {{ {} }}\nmod limitation {{ {} }}\n#[test]\nfn simulated() {{\n\
