@@ -44,14 +44,11 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<()> {
     };
 
     let may_ask = skip && options.format.format == Format::Text && prompt::possible();
-    if may_ask && planning::skipping_leaves_nothing(&context.course, &context.store, &names) {
-        let question = format!(
-            "This skips {}, which leaves nothing to do. Skip them?",
-            count(names.len(), "exercise")
-        );
-        if !prompt::confirm(&question)? {
-            return output::lines(["Canceled. Nothing was skipped."]);
-        }
+    if may_ask
+        && planning::skipping_leaves_nothing(&context.course, &context.store, &names)
+        && !prompt::confirm("This leaves nothing to do. Skip anyway?")?
+    {
+        return output::lines(["Canceled. Nothing was skipped."]);
     }
 
     let changed = planning::set_skipped(

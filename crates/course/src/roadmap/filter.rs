@@ -129,7 +129,7 @@ impl Filter {
                 Err(no_match) => {
                     let exercise = standard_names::find(course, word)
                         .map_err(|error| FilterError(error.0))?
-                        .ok_or(no_match)?;
+                        .ok_or_else(|| meant_as_filter(word).unwrap_or(no_match))?;
                     exact_names.insert(exercise.name.clone());
                     has_standard_name = true;
                 }
@@ -517,6 +517,19 @@ fn choose<T: Clone>(
     values.iter().map(find).collect()
 }
 
+/// Explains a word that matches no exercise, but is a status or a filter's key.
+fn meant_as_filter(word: &str) -> Option<FilterError> {
+    let filter = if StatusFilter::ALL.iter().any(|it| it.name() == word) {
+        format!("status={word}")
+    } else {
+        let is_meant = |key: &&str| [Some(word), word.strip_suffix('s')].contains(&Some(key));
+        format!("{}=VALUE", KEYS.into_iter().find(is_meant)?)
+    };
+    Some(FilterError(format!(
+        "no exercise matches \"{word}\"; to filter, write {filter}"
+    )))
+}
+
 fn unknown<'a>(
     what: &str,
     value: &str,
@@ -564,7 +577,17 @@ impl Course {
 
 #[cfg(test)]
 mod tests {
-    use super::split;
+    use super::{meant_as_filter, split};
+
+    #[test]
+    fn a_status_or_a_key_on_its_own_suggests_the_filter() {
+        let message = |word| meant_as_filter(word).map(|error| error.0);
+
+        assert!(message("started").unwrap().ends_with("status=started"));
+        assert!(message("weeks").unwrap().ends_with("week=VALUE"));
+        assert!(message("status").unwrap().ends_with("status=VALUE"));
+        assert_eq!(message("weak"), None);
+    }
 
     #[test]
     fn quoted_values_may_contain_spaces() {

@@ -158,9 +158,7 @@ fn describe(activity: Activity, cpu: CpuUse) -> &'static str {
         Activity::Running => {
             "Your code is still running at this line. Is it in an infinite loop, or too slow?"
         }
-        Activity::Loading => {
-            "Your application never finishes loading, because this line doesn't return."
-        }
+        Activity::Loading => "Your application is still loading, at this line.",
     }
 }
 

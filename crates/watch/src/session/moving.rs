@@ -45,12 +45,15 @@ impl Session {
 
         let is_open = |&next: &usize| !self.sequence.is_postponed(&self.items[next].name);
         let Some(next) = self.pending_after(self.current.item).filter(is_open) else {
-            let text = if self.sequence.is_waiting(&name) {
-                format!("Only the check of {name} is left, which runs while this stays open.")
+            let notice = if self.sequence.is_waiting(&name) {
+                Notice::info(format!(
+                    "Only the check of {name} is left, which runs while this stays open."
+                ))
             } else {
-                "There is no other exercise to go on with.".into()
+                Notice::info("There is no other exercise to go on with.")
+                    .press(Action::Agenda, "to see your progress")
             };
-            self.notice = Some(Notice::info(text));
+            self.notice = Some(notice);
             return Vec::new();
         };
 
