@@ -143,8 +143,9 @@ impl<'a> StageWalk<'a> {
         let old_files = std::mem::replace(&mut self.reference, files.clone());
         let timeline = self.save(|| replace_files(&dir, &old_files, files))?;
 
-        // The finished code may pass several parts, which are recorded one by one.
-        let is_last = *files == finished;
+        // The code may pass all of the remaining parts, which are recorded one by one.
+        let has_passed_all = timeline.earliest(&[Milestone::OwnTestsPassed]).is_some();
+        let is_last = has_passed_all || *files == finished;
         let is_recorded = || Ok(self.is_finished()? || (!is_last && self.current_part()? > part));
         let has_passed = poll(COARSE, RECORDING_TIMEOUT, is_recorded)?;
         ensure!(has_passed, "the reference doesn't pass part {part}");
