@@ -50,7 +50,7 @@ fn remove_library_notices(failure: &mut Failure) {
     let is_notice = |line: &str| NOTICES.iter().any(|notice| line.starts_with(notice));
 
     for text in [&mut failure.message, &mut failure.output] {
-        *text = Vec::from_iter(text.lines().filter(|line| !is_notice(line))).join("\n");
+        *text = Vec::from_iter(text.split('\n').filter(|line| !is_notice(line))).join("\n");
     }
 }
 
@@ -215,6 +215,18 @@ mod tests {
 
         assert_eq!(failure.message, "deadlock\nin: a story");
         assert_eq!(failure.output, "mine");
+    }
+
+    #[test]
+    fn text_without_a_notice_keeps_its_line_endings() {
+        let mut failure = Failure {
+            output: "one\r\ntwo\n".into(),
+            ..Failure::default()
+        };
+
+        remove_library_notices(&mut failure);
+
+        assert_eq!(failure.output, "one\r\ntwo\n");
     }
 
     #[test]
