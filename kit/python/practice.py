@@ -27,6 +27,7 @@ from practice_budgets import (
     with_memory_limit,
     without_recursion,
 )
+from practice_events import report
 from practice_growth import (
     CONSTANT_PER_CALL,
     LINEAR,
@@ -67,7 +68,7 @@ from practice_results import (
     close_to,
     count_elements,
     expect,
-    expecting,
+    mismatch,
     plain_copy,
     show,
     show_actual,
@@ -111,6 +112,7 @@ __all__ = [
     "list_values",
     "make_list",
     "make_tree",
+    "mismatch",
     "random_calls",
     "random_tree",
     "show",
@@ -214,7 +216,7 @@ class _Answer:
             if sys.getrecursionlimit() != default:
                 self.recursion_limit = sys.getrecursionlimit()
 
-        attempt(partial(limited, load, 2), lambda _: f"loading {self.file}\n")
+        attempt(partial(limited, load, 2), lambda outcome, _: f"loading {self.file}\n{outcome}")
         for name, value in self.names.items():
             # An import doesn't bring back a library function that the tests have replaced.
             if isinstance(names.get(name), BuiltinFunctionType):
@@ -311,13 +313,13 @@ class Problem(_Answer):
         def show_input() -> str:
             return scenario or show_call(self.method, args)
 
-        def describe(note: str = "") -> str:
-            return expecting(show_input() + note, expected)
+        def describe(outcome: str, note: str = "") -> str:
+            return mismatch(show_input() + note, show(expected), outcome)
 
-        actual, returned = attempt(run, lambda _: describe())
+        actual, returned = attempt(run, lambda outcome, _: describe(outcome))
         if expected != actual:
             note = "\nthe first argument after the call:" if self.in_place else ""
-            raise AssertionError(describe(note) + show_actual(returned, expected))
+            raise AssertionError(describe(show_actual(returned, expected), note))
         return actual
 
 
@@ -374,13 +376,13 @@ class Design(_Answer):
                     if expected != (actual if type(actual) in SCALARS else plain_copy(actual)):
                         raise Rejected(show_actual(actual, expected))
 
-        def describe(timed_out: bool) -> str:
+        def describe(outcome: str, timed_out: bool) -> str:
             end = len(steps) if timed_out else done  # Where the time runs out varies.
             start = max(0, end - (5 if end > 40 else 40))
             shown = [f"... {start:,} operations ..."] if start else []
             shown += [show_call(step[0], step[1:]) for step in steps[start:end]]
             history = "\n".join([scenario or show_call(self.class_name, args), *shown])
-            return expecting(history, wanted[end - 1] if end else None)
+            return mismatch(history, show(wanted[end - 1] if end else None), outcome)
 
         def show_input() -> str:
             return scenario or f"{show_call(self.class_name, args)}, and {len(steps):,} calls"
@@ -405,8 +407,11 @@ def check_calls(
     """
     history: list[Sequence[Any]] = []
 
-    def describe(timed_out: bool) -> str:
-        return "\n".join([what, *(show_call(name, args) for name, *args in history)]) + "\n"
+    def describe(outcome: str, timed_out: bool) -> str:
+        steps = "\n".join([what, *(show_call(name, args) for name, *args in history)])
+        message = f"{steps}\n{outcome}"
+        report(message, input=steps)
+        return message
 
     def run() -> None:
         for name, *args in calls:

@@ -15,7 +15,7 @@ from types import FrameType
 from typing import Any
 
 from practice_events import begin_test, report
-from practice_results import Rejected, report_comparison, show
+from practice_results import Rejected, show
 
 __unittest = __tracebackhide__ = True  # unittest and pytest omit this file from tracebacks.
 
@@ -198,25 +198,22 @@ def supervised(test: Callable[[Any], None]) -> Callable[[Any], None]:
         else:
             work()
         if errors:
-            if isinstance(errors[-1], AssertionError):
-                with suppress(Exception):  # The answer's own assertion can have any object.
-                    report_comparison(str(errors[-1]))
             raise errors.pop()
 
     return run
 
 
-def attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> Any:
+def attempt(function: Callable[[], Any], describe: Callable[[str, bool], str]) -> Any:
     """Turns an error into a failure that shows the input, with the error as its cause.
 
-    `describe(timed_out)` returns the start of the message, and what happened is appended to it.
+    `describe(outcome, timed_out)` returns the message, given the text that says what happened.
     """
     try:
         return function()
     except NotImplementedError:
         raise
     except Rejected as error:
-        raise AssertionError(describe(not error.args) + _explain(error)) from None
+        raise AssertionError(describe(_explain(error), not error.args)) from None
     except (Exception, SystemExit) as error:
         frames, entry = deque[Any](maxlen=8), error.__traceback__
         while entry:
@@ -226,7 +223,7 @@ def attempt(function: Callable[[], Any], describe: Callable[[bool], str]) -> Any
             entry = entry.tb_next
         # The error's own text differs between Python versions, so only the cause includes it.
         cause = error.with_traceback(frames[0] if frames else None)
-        message = f"{describe(False)}raised {type(error).__name__}"
+        outcome = f"raised {type(error).__name__}"
         if isinstance(error, RecursionError) and not _state.has_full_stack:
-            message += f"\n{_SMALL_STACK}"
-        raise AssertionError(message) from cause
+            outcome += f"\n{_SMALL_STACK}"
+        raise AssertionError(describe(outcome, False)) from cause

@@ -138,18 +138,18 @@ def show_call(name: str, args: Sequence[Any]) -> str:
     return f"{name}({', '.join(map(show, args))})"
 
 
-def expecting(call: str, expected: Any) -> str:
-    """Returns a failure message up to the actual result."""
-    return f"{call}\nexpected: {show(expected)}\nactual:   "
+def mismatch(what: object, expected: object, actual: object) -> str:
+    """Returns the message for a wrong result, and reports its three parts to backlings.
 
+    `what` describes the input. Each part is formatted as in an f-string. An expected result that
+    starts with "at most" is a limit on the code's work.
+    """
+    call, wanted, got = f"{what}", f"{expected}", f"{actual}"
+    message = f"{call}\nexpected: {wanted}\nactual:   {got}"
 
-def report_comparison(message: str) -> None:
-    """Reports the parts of a message in the layout of `expecting`, which tests may also write."""
-    call, _, results = message.partition("\nexpected: ")
-    expected, label, actual = results.partition("\nactual:   ")
-    if label:
-        kind: Kind | None = "work_limit" if expected.startswith("at most ") else None
-        report(message, kind=kind, input=call, expected=expected, actual=actual)
+    kind: Kind | None = "work_limit" if wanted.startswith("at most ") else None
+    report(message, kind=kind, input=call, expected=wanted, actual=got)
+    return message
 
 
 def show_actual(returned: Any, expected: Any) -> str:
@@ -169,4 +169,4 @@ def show_actual(returned: Any, expected: Any) -> str:
 def expect(what: str, actual: Any, expected: Any) -> None:
     """Fails the test unless the two values are equal. `what` describes the input."""
     if actual != expected:
-        raise Rejected(f"{what}\nexpected: {show(expected, 400)}\nactual:   {show(actual, 400)}")
+        raise Rejected(mismatch(what, show(expected, 400), show(actual, 400)))

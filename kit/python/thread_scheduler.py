@@ -23,7 +23,7 @@ from itertools import product
 from types import FrameType, ModuleType, TracebackType
 from typing import Any
 
-from practice_results import Stuck
+from practice_results import Stuck, mismatch
 
 __unittest = __tracebackhide__ = True  # unittest and pytest omit this file from tracebacks.
 
@@ -445,12 +445,8 @@ def check_atomic(
         }
         for race in races():
             if (actual := outcome(names, race)) not in allowed:
-                raise AssertionError(
-                    f"{situation}, thread A {names[0]} while thread B {names[1]}\n"
-                    + "expected: "
-                    + "\n      or: ".join(sorted(allowed))
-                    + f"\nactual:   {actual}"
-                )
+                what = f"{situation}, thread A {names[0]} while thread B {names[1]}"
+                raise AssertionError(mismatch(what, "\n      or: ".join(sorted(allowed)), actual))
 
 
 def explore(

@@ -1,5 +1,5 @@
 use super::{DisjointSet, LinkUp, first_connected};
-use counted::{at_most, counts, ends, expect, lines_with};
+use counted::{at_most, counts, ends, expect, fail_over_limit, lines_with};
 use seeded::Rng;
 
 /// Returns the smallest member of each element's set according to `find`, or `None` if `find`
@@ -257,10 +257,11 @@ fn count_looks(name: &str, calls: impl IntoIterator<Item = Call>) {
             }
         };
         looks += counts(|| at_most(10_000_000, work)).1.reads;
-        assert!(
-            looks <= budget,
-            "{what}: exceeded the limit of {budget} parent accesses ({LIMIT} per call)"
-        );
+        if looks > budget {
+            fail_over_limit(format_args!(
+                "{what}: exceeded the limit of {budget} parent accesses ({LIMIT} per call)"
+            ));
+        }
     }
     assert!(
         looks >= calls.len() as u64,

@@ -1,20 +1,8 @@
 use super::count_smaller;
+use counted::Probe;
 use counted::growth::{N_LOG_N, grows};
-use counted::problem::{expect, large, same_items};
-use counted::{Probe, at_most, counts};
+use counted::problem::{expect, large, same_items, within_counting_reads};
 use seeded::Rng;
-
-/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes + did.reads;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
 
 /// Returns all lists of up to `max_len` of these values, shortest first.
 fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {
@@ -105,7 +93,10 @@ fn uses_few_comparisons() {
                 .collect();
             expected.reverse();
             let items = probes(items);
-            same_items(&within(640_000, || count_smaller(&items)), &expected);
+            same_items(
+                &within_counting_reads(640_000, || count_smaller(&items)),
+                &expected,
+            );
         });
     }
 }

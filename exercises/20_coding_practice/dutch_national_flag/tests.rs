@@ -1,23 +1,11 @@
 use super::partition;
 use counted::growth::{LINEAR, grows};
-use counted::problem::{equal, large, run};
-use counted::{Probe, allocations, at_most, counts};
+use counted::problem::{equal, large, run, within_counting_reads};
+use counted::{Probe, allocations, at_most};
 use seeded::Rng;
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes + did.reads;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
 
 /// Checks that a call makes at most `limit` heap allocations.
 #[track_caller]
@@ -127,7 +115,8 @@ fn uses_linear_time_and_constant_space() {
         || {
             let before = probes(Rng::new(1).vec(20_000, |rng| rng.below(1_000)));
             let (mut after, pivot) = (before.clone(), Probe::new(500));
-            let got = within(40_016, || allocating(0, || partition(&mut after, &pivot)));
+            let got =
+                within_counting_reads(40_016, || allocating(0, || partition(&mut after, &pivot)));
             if let Some(problem) = problem(&before, &pivot, &after, got) {
                 panic!("{problem}");
             }
@@ -143,7 +132,9 @@ fn uses_few_comparisons_when_one_group_has_everything() {
             move || {
                 let before = probes(vec![value; 20_000]);
                 let (mut after, pivot) = (before.clone(), Probe::new(1));
-                let got = within(40_016, || allocating(0, || partition(&mut after, &pivot)));
+                let got = within_counting_reads(40_016, || {
+                    allocating(0, || partition(&mut after, &pivot))
+                });
                 if let Some(problem) = problem(&before, &pivot, &after, got) {
                     panic!("{problem}");
                 }

@@ -1,22 +1,10 @@
 use super::first_missing_positive;
-use counted::problem::{equal, expect, large};
-use counted::{Probe, allocations, at_most, counts};
+use counted::problem::{equal, expect, large, within_counting_reads};
+use counted::{Probe, allocations, at_most};
 use seeded::{Rng, cases};
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes + did.reads;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
 
 /// Checks that a call makes at most `limit` heap allocations.
 #[track_caller]
@@ -51,7 +39,7 @@ fn check_cost(what: &str, ids: Vec<i64>, expected: i64) {
     large(what, move || {
         let mut ids = probes(ids);
         equal(
-            within(15 * 200_000, || {
+            within_counting_reads(15 * 200_000, || {
                 allocating(0, || first_missing_positive(&mut ids))
             }),
             expected,

@@ -1,22 +1,10 @@
 use super::RandomizedSet;
 use Op::{Insert, Remove};
+use counted::Probe;
 use counted::growth::{CONSTANT_PER_CALL, grows};
-use counted::problem::{equal, expect};
-use counted::{Probe, at_most, counts};
+use counted::problem::{equal, expect, within};
 use seeded::cases;
 use std::collections::BTreeSet;
-
-/// Checks that a call makes at most `limit` comparisons and hash computations.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
 
 #[derive(Clone, Copy, Debug)]
 enum Op {

@@ -1,6 +1,6 @@
 use super::kth_largest;
-use counted::problem::{equal, expect, large};
-use counted::{Probe, at_most, big_stack, counts};
+use counted::problem::{equal, expect, large, within_counting_reads};
+use counted::{Probe, at_most, big_stack};
 use seeded::Rng;
 
 const LEN: usize = 20_000;
@@ -72,18 +72,6 @@ fn is_linear_on_equal_elements() {
     check_cost("equal", vec![7; LEN]);
 }
 
-/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes + did.reads;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
-
 /// Returns all lists of up to `max_len` of these values, shortest first.
 fn lists<T: Copy>(max_len: u32, values: &[T]) -> Vec<Vec<T>> {
     let base = values.len();
@@ -125,7 +113,7 @@ fn check_cost(what: &str, items: Vec<usize>) {
         let mut sorted = items.clone();
         sorted.sort_unstable();
         big_stack(|| {
-            within(4 * 14 * LEN as u64, || {
+            within_counting_reads(4 * 14 * LEN as u64, || {
                 for (k, seed) in [LEN / 10, LEN / 3, LEN / 2, LEN - 100].into_iter().zip(1..) {
                     let (mut items, mut rng) = (probes(items.iter().copied()), Rng::new(seed));
                     let got =

@@ -1,18 +1,6 @@
 use super::longest_palindrome;
-use counted::problem::{equal, expect, large, run, same_items};
-use counted::{Probe, at_most, counts};
-
-/// Checks that a call makes at most `limit` comparisons and hash computations.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
+use counted::Probe;
+use counted::problem::{equal, expect, large, run, same_items, within};
 
 fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
     values.into_iter().map(Probe::new).collect()

@@ -1,23 +1,11 @@
 use super::next_permutation;
-use counted::problem::{equal, expect, large, same_items};
-use counted::{Probe, allocations, at_most, counts};
+use counted::problem::{equal, expect, large, same_items, within};
+use counted::{Probe, allocations};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
 #[global_allocator]
 static ALLOC: counted::Alloc = counted::Alloc;
-
-/// Checks that a call makes at most `limit` comparisons and hash computations.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
 
 /// Checks that a call makes at most `limit` heap allocations.
 #[track_caller]

@@ -1,19 +1,7 @@
 use super::partition_labels;
+use counted::Probe;
 use counted::growth::{LINEAR, grows};
-use counted::problem::{expect, large, same_items};
-use counted::{Probe, at_most, counts};
-
-/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes + did.reads;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
+use counted::problem::{expect, large, same_items, within_counting_reads};
 
 fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
     values.into_iter().map(Probe::new).collect()
@@ -84,14 +72,14 @@ fn uses_linear_time() {
     large("20,000 distinct labels", || {
         let labels = probes(0..20_000);
         same_items(
-            &within(320_000, || partition_labels(&labels)),
+            &within_counting_reads(320_000, || partition_labels(&labels)),
             &Vec::from_iter((0..20_000).map(|i| i..i + 1)),
         );
     });
     large("20,000 labels in nested pairs", || {
         let labels = probes((0..10_000).chain((0..10_000).rev()));
         same_items(
-            &within(320_000, || partition_labels(&labels)),
+            &within_counting_reads(320_000, || partition_labels(&labels)),
             std::slice::from_ref(&(0..20_000)),
         );
     });

@@ -1,7 +1,7 @@
 use super::RankTree;
+use counted::Probe;
 use counted::growth::{LOG_N_PER_CALL, grows};
-use counted::problem::{equal, expect};
-use counted::{Probe, at_most, counts};
+use counted::problem::{equal, expect, within};
 use seeded::{Rng, cases};
 use std::collections::BTreeSet;
 
@@ -76,18 +76,6 @@ fn duplicates_and_missing_keys_follow_one_path() {
             },
         );
     });
-}
-
-/// Checks that a call makes at most `limit` comparisons and hash computations.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
 }
 
 fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {

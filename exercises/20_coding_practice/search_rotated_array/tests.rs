@@ -1,18 +1,6 @@
 use super::search;
-use counted::problem::{equal, expect, large};
-use counted::{Probe, at_most, counts};
-
-/// Checks that a call makes at most `limit` comparisons, hash computations and reads.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes + did.reads;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
+use counted::problem::{equal, expect, large, within_counting_reads};
+use counted::{Probe, at_most};
 
 fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
     values.into_iter().map(Probe::new).collect()
@@ -74,9 +62,15 @@ fn uses_logarithmic_time() {
         large(&format!("0..2^18, rotated left by {shift}"), move || {
             let items = probes((shift..LEN).chain(0..shift));
             for index in [0, 1, LEN / 3, LEN - 1] {
-                equal(within(100, || search(&items, &items[index])), Some(index));
+                equal(
+                    within_counting_reads(100, || search(&items, &items[index])),
+                    Some(index),
+                );
             }
-            equal(within(100, || search(&items, &Probe::new(LEN))), None);
+            equal(
+                within_counting_reads(100, || search(&items, &Probe::new(LEN))),
+                None,
+            );
         });
     }
 }

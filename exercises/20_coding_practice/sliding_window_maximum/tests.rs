@@ -1,20 +1,8 @@
 use super::window_maximums;
+use counted::Probe;
 use counted::growth::{LINEAR, grows};
-use counted::problem::{expect, large, same_items};
-use counted::{Probe, at_most, counts};
+use counted::problem::{expect, large, same_items, within};
 use seeded::cases;
-
-/// Checks that a call makes at most `limit` comparisons and hash computations.
-#[track_caller]
-fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
-    let (got, did) = counts(|| at_most(4 * limit + 1_000, call));
-    let used = did.comparisons + did.hashes;
-    assert!(
-        used <= limit,
-        "expected at most {limit} operations on elements, got {used}"
-    );
-    got
-}
 
 fn probes<T>(values: impl IntoIterator<Item = T>) -> Vec<Probe<T>> {
     values.into_iter().map(Probe::new).collect()

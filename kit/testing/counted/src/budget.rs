@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use test_events::Kind;
+use crate::fail_over_limit;
 
 /// A step limit, shared between clones.
 ///
@@ -35,11 +35,10 @@ impl Budget {
         let used = self.used.fetch_add(1, Ordering::Relaxed);
         if used >= self.steps && !std::thread::panicking() {
             let Budget { of, steps, .. } = self;
-            let message = format!(
+            fail_over_limit(format_args!(
                 "exceeded the limit of {steps} {of}: the code does too much work or is in an \
                  infinite loop"
-            );
-            panic!("{}", Kind::WorkLimit.of(message));
+            ));
         }
     }
 

@@ -74,6 +74,15 @@ pub fn fail(input: impl Display, expected: impl Display, actual: impl Display) -
     panic!("{message}")
 }
 
+/// Fails the test with a message that says which limit on its work the code has exceeded.
+///
+/// # Panics
+/// Always panics.
+#[track_caller]
+pub fn fail_over_limit(message: impl Display) -> ! {
+    panic!("{}", Kind::WorkLimit.of(message.to_string()))
+}
+
 /// Returns whether a panic message comes from [`fail`].
 pub(crate) fn is_case(message: &str) -> bool {
     message.contains(ACTUAL)

@@ -14,7 +14,7 @@
 //! * [`at_most`] and [`Budget`] turn an infinite loop into a failure message.
 //! * [`ends`] does the same for a loop that performs no counted operations.
 //! * [`expect!`], [`expect_at_most!`] and [`no_panic!`] show a failure's input, even after a panic.
-//!   [`fail`] words any other check in the same way.
+//!   [`fail`] words any other check in the same way, and [`fail_over_limit`] reports too much work.
 //! * [`growth`] judges how the time grows, where counting would distort a signature.
 //! * [`problem`] has the assertions that the coding problems' tests share.
 //! * [`Scenario`] and [`lines`] show the steps that led to a failure, one per line.
@@ -62,7 +62,7 @@ pub use budget::Budget;
 pub use counts::{Counts, at_most, counts};
 pub use deadline::{Doing, ends};
 pub use element::{Counted, Probe};
-pub use expect::{Case, fail};
+pub use expect::{Case, fail, fail_over_limit};
 pub use lifo::Stack;
 pub use scenario::{Scenario, lines, lines_with};
 pub use slots::Slots;

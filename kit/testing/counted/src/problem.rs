@@ -11,7 +11,7 @@
 use std::fmt::{Arguments, Debug};
 
 use crate::deadline::report_input;
-use crate::ends;
+use crate::{Counts, at_most, counts, ends, fail_over_limit};
 
 /// Checks a call on a small input, and reports the input even if the call panics.
 ///
@@ -68,6 +68,35 @@ pub fn same_items<T: PartialEq + Debug>(got: &[T], expected: &[T]) {
     assert!(got == expected, "expected {expected} elements, got {got}");
 }
 
+/// Checks that a call makes at most `limit` comparisons and hash computations, and returns its result.
+///
+/// # Panics
+/// Panics if the call exceeds the limit.
+#[track_caller]
+pub fn within<T>(limit: u64, call: impl FnOnce() -> T) -> T {
+    limit_cost(limit, |did| did.comparisons + did.hashes, call)
+}
+
+/// Like [`within`], but reading an element's value counts too.
+#[track_caller]
+pub fn within_counting_reads<T>(limit: u64, call: impl FnOnce() -> T) -> T {
+    limit_cost(limit, |did| did.comparisons + did.hashes + did.reads, call)
+}
+
+#[track_caller]
+fn limit_cost<T>(limit: u64, cost: fn(Counts) -> u64, call: impl FnOnce() -> T) -> T {
+    // A call that is only a little over the limit can finish, so that the message has its count.
+    let (result, did) = counts(|| at_most(4 * limit + 1_000, call));
+
+    let used = cost(did);
+    if used > limit {
+        fail_over_limit(format_args!(
+            "expected at most {limit} operations on elements, got {used}"
+        ));
+    }
+    result
+}
+
 struct ReportOnPanic<'a>(Arguments<'a>);
 
 impl Drop for ReportOnPanic<'_> {
@@ -121,6 +150,24 @@ mod tests {
     #[should_panic(expected = "at index 1: expected 2, got 7")]
     fn long_lists_show_their_first_difference() {
         same_items(&[1, 7, 8], &[1, 2, 3]);
+    }
+
+    fn compare_and_read() -> u8 {
+        let (one, two) = (Probe::new(1), Probe::new(2));
+        assert!(one < two);
+        *one
+    }
+
+    #[test]
+    fn a_call_may_use_its_whole_limit() {
+        assert_eq!(within(1, compare_and_read), 1);
+        assert_eq!(within_counting_reads(2, compare_and_read), 1);
+    }
+
+    #[test]
+    #[should_panic(expected = "expected at most 1 operations on elements, got 2")]
+    fn a_read_can_exceed_the_limit() {
+        within_counting_reads(1, compare_and_read);
     }
 
     #[test]

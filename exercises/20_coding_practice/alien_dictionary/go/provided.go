@@ -1,0 +1,4 @@
+package alien
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(words []string) string = alienOrder

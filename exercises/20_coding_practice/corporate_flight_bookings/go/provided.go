@@ -1,0 +1,4 @@
+package bookings
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(bookings [][]int, n int) []int = corpFlightBookings

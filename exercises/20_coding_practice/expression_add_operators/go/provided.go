@@ -1,0 +1,4 @@
+package operators
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(num string, target int) []string = addOperators

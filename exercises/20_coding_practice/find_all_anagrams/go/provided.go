@@ -1,0 +1,4 @@
+package anagrams
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(s string, p string) []int = findAnagrams

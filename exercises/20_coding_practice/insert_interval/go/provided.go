@@ -1,0 +1,4 @@
+package intervals
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(intervals [][]int, newInterval []int) [][]int = insert

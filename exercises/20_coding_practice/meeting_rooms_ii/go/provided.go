@@ -1,0 +1,4 @@
+package rooms
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(intervals [][]int) int = minMeetingRooms

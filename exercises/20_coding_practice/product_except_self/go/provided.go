@@ -1,0 +1,4 @@
+package product
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(nums []int) []int = productExceptSelf

@@ -1,0 +1,4 @@
+package matching
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(s string, p string) bool = isMatch

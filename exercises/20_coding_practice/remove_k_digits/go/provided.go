@@ -1,0 +1,4 @@
+package digits
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(num string, k int) string = removeKdigits

@@ -1,0 +1,9 @@
+package reverse
+
+import kitnodes "kit/nodes"
+
+// ListNode can be printed with fmt.Println.
+type ListNode = kitnodes.ListNode
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(head *ListNode, k int) *ListNode = reverseKGroup

@@ -1,0 +1,9 @@
+package sortlist
+
+import kitnodes "kit/nodes"
+
+// ListNode can be printed with fmt.Println.
+type ListNode = kitnodes.ListNode
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(head *ListNode) *ListNode = sortList

@@ -1,0 +1,4 @@
+package justify
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(words []string, maxWidth int) []string = fullJustify

@@ -1,0 +1,4 @@
+package threesum
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(nums []int) [][]int = threeSum

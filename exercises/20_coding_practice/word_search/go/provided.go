@@ -1,0 +1,4 @@
+package wordsearch
+
+// UnderTest exports your function to the tests, which are in a package of their own.
+var UnderTest func(board [][]byte, word string) bool = exist
