@@ -56,6 +56,8 @@ pub(crate) fn command(words: &[String]) -> Command {
         .args(&words[1..])
         .current_dir(project_dir())
         .env("NO_COLOR", "1")
+        // A small screen keeps the end of the output, where pytest's summary would cut the error short.
+        .env("PYTEST_ADDOPTS", "--tb=short -rN")
         // These are meant for the course's tests. The first would make cargo rebuild dependencies.
         .env_remove("RUSTC_BOOTSTRAP")
         .env_remove("RUST_TEST_THREADS")

@@ -12,7 +12,9 @@ pub use upgrade::{start_released, upgrade};
 /// Shows a performance ticket's figures with the verdict, whether it passes or fails. `rows` is an
 /// optional table.
 pub fn report(figures: &str, rows: &[Vec<String>]) {
-    learner_files::note_table(&format!("Measured: {figures}"), rows);
+    let mut lines = vec![format!("Measured: {}", figures.replace('\n', " "))];
+    lines.extend(learner_files::table(rows));
+    test_events::measurement(&lines.join("\n"));
 }
 
 /// Fails with only the `symptom` until the reported case `works`, which is checked once. Tests of

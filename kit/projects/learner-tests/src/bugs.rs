@@ -1,57 +1,16 @@
-//! The bugs that the proxy introduces. Where it can, a bug changes the service's data as the real
-//! one would, so that a test can notice it in the response or in a later request.
+//! The bugs that the proxy can introduce into Conduit. Where it can, a bug changes the service's data
+//! as the real one would, so that a test can notice it in the response or in a later request.
 
 use std::io;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicUsize, Ordering};
 
-use blackbox::{Value, json, lock};
+use blackbox::{Value, json};
 use conduit_api::user_fields;
-use learner_tests::{Request, Response};
 
-/// Answers a request as a service with the bug would.
-pub type Bug = fn(&Injector, &Request) -> io::Result<Response>;
+use crate::injector::text;
+use crate::{Injector, Request, Response};
 
-/// What the proxy remembers during one run of the learner's tests.
-#[derive(Default)]
-pub struct Injector {
-    /// The `user` objects in the responses so far.
-    users: Mutex<Vec<Value>>,
-    was_triggered: AtomicBool,
-}
-
-impl Injector {
-    pub fn handle(&self, bug: Bug, request: &Request) -> io::Result<Response> {
-        let response = bug(self, request)?;
-        lock(&self.users).extend(response.json().get("user").cloned());
-        Ok(response)
-    }
-
-    /// Returns whether the bug has made a difference to any request.
-    pub fn was_triggered(&self) -> bool {
-        self.was_triggered.load(Ordering::SeqCst)
-    }
-
-    fn trigger(&self, response: Response) -> io::Result<Response> {
-        self.was_triggered.store(true, Ordering::SeqCst);
-        Ok(response)
-    }
-
-    /// Returns the `buggy` response if it differs from the `correct` one.
-    fn replace(&self, correct: Response, buggy: Response) -> io::Result<Response> {
-        if correct.json() == buggy.json() {
-            Ok(correct)
-        } else {
-            self.trigger(buggy)
-        }
-    }
-
-    fn user_with(&self, field: &str, value: &Value) -> Option<Value> {
-        let matches = |user: &&Value| text(&user[field]).eq_ignore_ascii_case(text(value));
-        lock(&self.users).iter().rfind(matches).cloned()
-    }
-}
-
+/// Registration accepts a password of 7 characters.
 pub fn short_password(proxy: &Injector, request: &Request) -> io::Result<Response> {
     let mut body = request.json();
     let password = text(&body["user"]["password"]);
@@ -62,6 +21,7 @@ pub fn short_password(proxy: &Injector, request: &Request) -> io::Result<Respons
     proxy.replace(request.send()?, request.with_json(&body).send()?)
 }
 
+/// A registered user can log in with any password.
 pub fn wrong_password(proxy: &Injector, request: &Request) -> io::Result<Response> {
     let mut response = request.send()?;
     if is(request, "POST", "/api/users/login")
@@ -74,6 +34,7 @@ pub fn wrong_password(proxy: &Injector, request: &Request) -> io::Result<Respons
     Ok(response)
 }
 
+/// An update that leaves out the bio erases it.
 pub fn erased_bio(proxy: &Injector, request: &Request) -> io::Result<Response> {
     let response = request.send()?;
     if is(request, "PUT", "/api/user")
@@ -85,6 +46,7 @@ pub fn erased_bio(proxy: &Injector, request: &Request) -> io::Result<Response> {
     Ok(response)
 }
 
+/// A profile includes the email address.
 pub fn leaked_email(proxy: &Injector, request: &Request) -> io::Result<Response> {
     let response = request.send()?;
     let mut body = response.json();
@@ -97,6 +59,7 @@ pub fn leaked_email(proxy: &Injector, request: &Request) -> io::Result<Response>
     Ok(response)
 }
 
+/// Any user can edit any article.
 pub fn no_ownership_check(proxy: &Injector, request: &Request) -> io::Result<Response> {
     let response = request.send()?;
     if is(request, "PUT", "/api/articles/*") && response.status == 403 {
@@ -108,6 +71,7 @@ pub fn no_ownership_check(proxy: &Injector, request: &Request) -> io::Result<Res
     Ok(response)
 }
 
+/// Deleting an article gets 204, but doesn't delete it.
 pub fn ignored_delete(proxy: &Injector, request: &Request) -> io::Result<Response> {
     if is(request, "DELETE", "/api/articles/*") {
         let found = get(request, path(request))?;
@@ -119,6 +83,7 @@ pub fn ignored_delete(proxy: &Injector, request: &Request) -> io::Result<Respons
     request.send()
 }
 
+/// A repeated favorite counts again.
 pub fn double_favorite(proxy: &Injector, request: &Request) -> io::Result<Response> {
     static EXTRA_USERS: AtomicUsize = AtomicUsize::new(0);
     if is(request, "POST", "/api/articles/*/favorite")
@@ -137,6 +102,7 @@ pub fn double_favorite(proxy: &Injector, request: &Request) -> io::Result<Respon
     request.send()
 }
 
+/// Lists ignore `offset`.
 pub fn ignored_offset(proxy: &Injector, request: &Request) -> io::Result<Response> {
     let response = request.send()?;
     let target = keep_parameters(request, path(request), |name, value| {
@@ -148,6 +114,7 @@ pub fn ignored_offset(proxy: &Injector, request: &Request) -> io::Result<Respons
     Ok(response)
 }
 
+/// `articlesCount` only counts the current page.
 pub fn count_of_page(proxy: &Injector, request: &Request) -> io::Result<Response> {
     let response = request.send()?;
     let mut body = response.json();
@@ -158,6 +125,7 @@ pub fn count_of_page(proxy: &Injector, request: &Request) -> io::Result<Response
     proxy.replace(response.clone(), response.with_json(&body))
 }
 
+/// The feed includes authors that the user doesn't follow.
 pub fn unfiltered_feed(proxy: &Injector, request: &Request) -> io::Result<Response> {
     let response = request.send()?;
     if is(request, "GET", "/api/articles/feed") && response.status == 200 {
@@ -204,8 +172,4 @@ fn get(request: &Request, target: &str) -> io::Result<Response> {
 
 fn as_user(request: &Request, user: &Value) -> Request {
     request.with_header("Authorization", &format!("Token {}", text(&user["token"])))
-}
-
-fn text(value: &Value) -> &str {
-    value.as_str().unwrap_or_default()
 }
