@@ -52,7 +52,7 @@ CONDUIT_CHAPTERS = tuple(
     file.relative_to(ROOT).as_posix() for file in ROOT.glob("exercises/22_conduit/conduit_*.md")
 )
 LABS = ("crates/judge/src/labs/*", "crates/judge/src/external/install/*")
-OPERATIONS_LABS = (*LABS, "kit/labs/toolbed/*", "tools/setup/operations.sh")
+OPERATIONS_LABS = (*LABS, "kit/labs/tool-runner/*", "tools/setup/operations.sh")
 PROJECTS = (
     "crates/judge/src/project/*",
     "crates/judge/src/toolchains/go/*",
@@ -79,7 +79,7 @@ DEEP_TESTS = (
     DeepTest(
         "deep_shell",
         owns=(
-            "kit/labs/shellbed/*",
+            "kit/labs/bash-runner/*",
             "crates/base/src/supervise/sandbox/*",
             "crates/judge/src/context/untrusted/*",
             "crates/judge/src/pipeline/self_test/*",
@@ -107,11 +107,11 @@ DEEP_TESTS = (
     DeepTest("deep_labs_are_private", owns=LABS),
     DeepTest("deep_labs_leak", owns=LABS),
     DeepTest("deep_labs_without_rust", owns=("kit/labs/labbed/*",), uses=LABS),
-    DeepTest("deep_kubernetes", owns=("kit/labs/kubebed/*",), uses=OPERATIONS_LABS),
-    DeepTest("deep_prometheus_lab", owns=("kit/labs/prombed/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_kubernetes", owns=("kit/labs/kubernetes-lab/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_prometheus_lab", owns=("kit/labs/prometheus-lab/*",), uses=OPERATIONS_LABS),
     DeepTest(
         "deep_prometheus_that_is_killed",
-        owns=("kit/labs/toolbed/src/process.rs", "kit/labs/shellbed/src/outage.rs"),
+        owns=("kit/labs/tool-runner/src/process.rs", "kit/labs/bash-runner/src/outage.rs"),
         uses=OPERATIONS_LABS,
     ),
     DeepTest("deep_terraform_labs", owns=("kit/labs/tfbed/*",), uses=OPERATIONS_LABS),

@@ -1,4 +1,4 @@
-use std::panic::{catch_unwind, resume_unwind};
+use counted::problem::run;
 
 use super::AddressError::{InvalidPort, MissingPort};
 use super::{Address, AddressError, parse_address};
@@ -9,13 +9,11 @@ fn check(text: &str, expected: Result<(&str, u16), AddressError>) {
         host: host.to_string(),
         port,
     });
-    let got = catch_unwind(|| parse_address(text)).unwrap_or_else(|panic| {
-        eprintln!("while testing: parse_address({text:?})");
-        resume_unwind(panic)
-    });
+    let call = format_args!("parse_address({text:?})");
+    let got = run(call, || parse_address(text));
     assert!(
         got == expected,
-        "parse_address({text:?})\n  expected: {expected:?}\n  got:      {got:?}"
+        "{call}\n  expected: {expected:?}\n  got:      {got:?}"
     );
 }
 

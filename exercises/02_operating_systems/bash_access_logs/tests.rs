@@ -1,8 +1,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use bash_runner::Shell;
 use seeded::Rng;
-use shellbed::Shell;
 
 #[test]
 fn count_errors_counts_the_5xx_responses() {

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
-use shellbed::Reply::{self, Close, Redirect, Slow, Status};
-use shellbed::{Request, Run, Shell};
+use bash_runner::Reply::{self, Close, Redirect, Slow, Status};
+use bash_runner::{Request, Run, Shell};
 
 const TARGET: &str = "/orders?page=2&size=10";
 const BODY: &str = "id  total\n*   100% \\n\n503\n";

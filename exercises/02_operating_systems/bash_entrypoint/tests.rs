@@ -1,4 +1,4 @@
-use shellbed::Shell;
+use bash_runner::Shell;
 
 const URL: &str = "host=db user=shop";
 const SERVER: [&str; 2] = ["bash", "server.sh"];

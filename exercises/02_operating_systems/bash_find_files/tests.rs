@@ -3,7 +3,7 @@ use std::fs::{self, FileTimes};
 use std::sync::LazyLock;
 use std::time::{Duration, SystemTime};
 
-use shellbed::Shell;
+use bash_runner::Shell;
 
 const HOUR: u64 = 3600;
 

@@ -1,9 +1,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use bash_runner::Shell;
 use seeded::Rng;
 use serde_json::{Value, json};
-use shellbed::Shell;
 
 const FILE: &str = "all pods.jsonl";
 const ODD_ID: &str = r#"job\t "7".*"#;

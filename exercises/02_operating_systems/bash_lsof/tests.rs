@@ -1,6 +1,6 @@
 use std::{fs, process};
 
-use shellbed::{Run, Shell};
+use bash_runner::{Run, Shell};
 
 #[test]
 fn port_owner_is_the_listener_and_not_its_clients() {

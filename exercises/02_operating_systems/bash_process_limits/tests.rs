@@ -1,4 +1,4 @@
-use shellbed::Shell;
+use bash_runner::Shell;
 
 const LEAK: &str = r#"ulimit -Sn 1024
 for fd in {90..119} 1000; do eval "exec $fd>>app.log"; done"#;

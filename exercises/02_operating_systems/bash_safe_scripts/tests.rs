@@ -1,6 +1,6 @@
 use std::fs;
 
-use shellbed::Shell;
+use bash_runner::Shell;
 
 const FILE: &str = "my site/prices.txt";
 

@@ -1,6 +1,6 @@
 use super::Heap;
 use Call::*;
-use counted::no_panic;
+use counted::{fail, no_panic};
 use std::fmt;
 
 #[global_allocator]
@@ -235,12 +235,9 @@ fn step(heap: &mut Heap, model: &mut Model, call: Call) {
     let (got, taken) = no_panic!(counted::allocations(run), "{what}");
     let result = model.call(call);
     let show = |r: Option<usize>| r.map_or("failure".into(), |at| format!("success at {at}"));
-    assert!(
-        got == result,
-        "{what}\nexpected: {}\nactual:   {}",
-        show(result),
-        show(got)
-    );
+    if got != result {
+        fail(what, show(result), show(got));
+    }
     assert!(
         taken.calls == 0,
         "{call:?}: expected no memory use outside the slice, got an allocation"
@@ -249,12 +246,10 @@ fn step(heap: &mut Heap, model: &mut Model, call: Call) {
         heap.blocks().map(|b| (b.start, b.end, b.used)).collect(),
         "{what}\nreading the headers afterward, which the call must leave intact"
     );
-    assert!(
-        got == model.blocks(),
-        "{what}\nthe blocks afterward\nexpected: {}\nactual:   {}",
-        layout(&model.blocks()),
-        layout(&got)
-    );
+    if got != model.blocks() {
+        let input = format_args!("{what}\nthe blocks afterward");
+        fail(input, layout(&model.blocks()), layout(&got));
+    }
     for (at, data) in &mut model.used {
         let payload = &mut heap.bytes[*at..*at + data.len()];
         if Some(*at) == result {
@@ -278,10 +273,13 @@ fn step(heap: &mut Heap, model: &mut Model, call: Call) {
 #[track_caller]
 fn expect_bytes(actual: &[u8], expected: &[u8], what: std::fmt::Arguments) {
     for (i, (actual, expected)) in actual.iter().zip(expected).enumerate() {
-        assert!(
-            actual == expected,
-            "{what} must be preserved\nexpected: {expected:#04x} in byte {i}\nactual:   {actual:#04x}"
-        );
+        if actual != expected {
+            fail(
+                format_args!("{what} must be preserved"),
+                format_args!("{expected:#04x} in byte {i}"),
+                format_args!("{actual:#04x}"),
+            );
+        }
     }
 }
 

@@ -1,5 +1,5 @@
 use super::{Head, parse_head};
-use counted::{expect, no_panic};
+use counted::{expect, fail, no_panic};
 use seeded::Rng;
 
 /// Method, path and headers.
@@ -318,10 +318,13 @@ fn check_unless_rejected(parts: Parts) {
 fn refused(text: &str, why: &str) {
     let head = no_panic!(parse_head(text), "parse_head({text:?})");
     if let Some(head) = head {
-        panic!(
-            "parse_head({text:?})\nexpected: None, because {why}\n\
-             actual:   the method {:?}, the path {:?} and the headers {:?}",
-            head.method, head.path, head.fields
+        fail(
+            format_args!("parse_head({text:?})"),
+            format_args!("None, because {why}"),
+            format_args!(
+                "the method {:?}, the path {:?} and the headers {:?}",
+                head.method, head.path, head.fields
+            ),
         );
     }
 }

@@ -1,5 +1,5 @@
 use super::Column;
-use counted::no_panic;
+use counted::{fail, no_panic};
 
 fn check(rows: &[Option<u8>]) {
     let column = no_panic!(Column::new(rows), "Column::new({rows:?})");
@@ -16,10 +16,13 @@ fn check(rows: &[Option<u8>]) {
         ] {
             let fits = |&i: &usize| rows[i].is_some_and(|v| (v == value) == (name == "eq"));
             let expected: u64 = (0..rows.len()).filter(fits).map(|i| 1 << i).sum();
-            assert!(
-                got == expected,
-                "{name}({value}) of {rows:?}\nexpected: {expected:#b}\nactual:   {got:#b}"
-            );
+            if got != expected {
+                fail(
+                    format_args!("{name}({value}) of {rows:?}"),
+                    format_args!("{expected:#b}"),
+                    format_args!("{got:#b}"),
+                );
+            }
         }
     }
 }

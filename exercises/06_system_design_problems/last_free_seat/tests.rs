@@ -1,5 +1,5 @@
 use super::{Store, take};
-use counted::{lines_with, no_panic};
+use counted::{fail, lines_with, no_panic};
 use std::cell::{Cell, RefCell};
 
 #[test]
@@ -104,10 +104,10 @@ fn check(count: u64, limit: u64, others: &[i64]) {
         "take with a limit of {limit} returned {got}. Its last calls to the store:\n{calls}"
     );
     if got {
-        assert!(
-            matches!(writes[..], [(old, new)] if old < limit && new == old + 1),
-            "{what}\nexpected: one write that adds 1 within the limit\nactual:   the writes {writes:?}, as (old, new)"
-        );
+        if !matches!(writes[..], [(old, new)] if old < limit && new == old + 1) {
+            let actual = format_args!("the writes {writes:?}, as (old, new)");
+            fail(what, "one write that adds 1 within the limit", actual);
+        }
     } else {
         assert!(
             writes.is_empty() && seats.highest.get().unwrap_or(0) >= limit,

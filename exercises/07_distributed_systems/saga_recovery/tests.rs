@@ -1,7 +1,7 @@
 use super::Outcome::{self, Booked, Cancelled};
 use super::Reply::{self, Done, Failed, Unknown};
 use super::{Crash, Record, World, recover, run};
-use counted::{Scenario, expect, expect_at_most, no_panic};
+use counted::{Scenario, expect, expect_at_most, fail, no_panic};
 use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
@@ -51,9 +51,12 @@ fn no_two_steps_share_a_key() {
         );
         for (step, key) in trip.keys {
             if let Some((other, other_step)) = owners.insert(key.clone(), (saga, step)) {
-                panic!(
-                    "step {other_step} of saga {other}, and step {step} of saga {saga}\n\
-                     expected: different keys (rule 4)\nactual:   both use {key:?}"
+                fail(
+                    format_args!(
+                        "step {other_step} of saga {other}, and step {step} of saga {saga}"
+                    ),
+                    "different keys (rule 4)",
+                    format_args!("both use {key:?}"),
                 );
             }
         }
@@ -110,17 +113,17 @@ struct Trip {
 
 impl Trip {
     fn tick(&mut self) -> Result<(), Crash> {
-        assert!(
-            !self.is_down,
-            "{}\nexpected: an immediate return of the error\nactual:   another call",
-            self.story
-        );
+        if self.is_down {
+            fail(
+                &self.story,
+                "an immediate return of the error",
+                "another call",
+            );
+        }
         self.moment += 1;
-        assert!(
-            self.moment < 10_000,
-            "{}\nexpected: an outcome\nactual:   still running after 5,000 calls",
-            self.story
-        );
+        if self.moment >= 10_000 {
+            fail(&self.story, "an outcome", "still running after 5,000 calls");
+        }
         self.is_down = self.crashes.contains(&self.moment);
         if self.is_down {
             self.story.step("  the process crashes");
@@ -251,12 +254,14 @@ impl World for Trip {
             return self.tick().map(|()| reply);
         }
         self.story.step(format!("  compensate({step}) -> Done"));
-        if let Some(&last) = self.standing.last() {
-            assert!(
-                last <= step,
-                "{}\nEach compensation must return Done, in reverse order (rule 3).\n\
-                 expected: compensate({last})\nactual:   compensate({step})",
-                self.story
+        if let Some(&last) = self.standing.last()
+            && last > step
+        {
+            let rule = "Each compensation must return Done, in reverse order (rule 3).";
+            fail(
+                format_args!("{}\n{rule}", self.story),
+                format_args!("compensate({last})"),
+                format_args!("compensate({step})"),
             );
         }
         self.needless += usize::from(!self.standing.remove(&step));

@@ -1,18 +1,10 @@
 use super::web::{Answer, Web};
 use super::{Config, Page, scrape};
+use counted::expect;
 use std::collections::BTreeMap;
-use std::fmt::Debug;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 use url::Url;
-
-#[track_caller]
-fn same<T: PartialEq<U> + Debug, U: Debug>(what: &str, got: T, expected: U) {
-    assert!(
-        got == expected,
-        "{what}\nexpected: {expected:?}\nactual:   {got:?}"
-    );
-}
 
 fn url(link: &str) -> Url {
     Url::parse("http://a.test/").unwrap().join(link).unwrap()
@@ -227,10 +219,10 @@ fn max_pages_ends_the_crawl() {
             },
             &[("/", page("//c.test/ / a a b")), ("/b", page("c d"))],
         );
-        same(
-            &format!("URLs visited out of 5, with max_pages {max_pages}"),
+        expect!(
             run.asked.len(),
             max_pages.min(5),
+            "URLs visited out of 5, with max_pages {max_pages}"
         );
     }
     let names = Vec::from_iter((0..50).map(|n| n.to_string()));
@@ -247,10 +239,10 @@ fn max_pages_ends_the_crawl() {
             },
             &site,
         );
-        same(
-            &format!("URLs visited in a chain of 49 {what}, with max_pages 40"),
+        expect!(
             run.asked.len(),
             40,
+            "URLs visited in a chain of 49 {what}, with max_pages 40"
         );
     }
 }
@@ -263,13 +255,11 @@ fn fully_uses_both_concurrency_limits() {
         let mut site = vec![("/", page(links))];
         site.extend(links.split(' ').map(|link| (link, page("/ / / /"))));
         let run = run_within_limits(config(total, per_host), &site);
-        same(
-            &format!(
-                "concurrent requests for 2 hosts with 4 links each, total {total}, per_host \
-                 {per_host}"
-            ),
+        expect!(
             run.asked.values().filter(|times| **times == [1]).count(),
             expected,
+            "concurrent requests for 2 hosts with 4 links each, total {total}, per_host \
+             {per_host}"
         );
     }
 }
@@ -322,15 +312,15 @@ fn slow_page_is_awaited_without_blocking_others() {
             ("/a", page("b")),
         ],
     );
-    same(
-        "/a links to /b at second 2 while /slow is still loading; the time /b is requested",
+    expect!(
         run.times("/b"),
         [2],
+        "/a links to /b at second 2 while /slow is still loading; the time /b is requested"
     );
-    same(
-        "/slow links to /late at second 51; the time /late is requested",
+    expect!(
         run.times("/late"),
         [51],
+        "/slow links to /late at second 51; the time /late is requested"
     );
 }
 
@@ -351,16 +341,16 @@ fn a_503_is_retried_with_backoff() {
         let what = format!(
             "attempts is {attempts} and backoff is 10 s\n/ always responds with 503 after 1 s"
         );
-        same(
-            &format!("{what}\nthe request times in seconds"),
-            &run.times("/"),
-            &times,
+        expect!(
+            run.times("/"),
+            times,
+            "{what}\nthe request times in seconds"
         );
         run.reported(&what, "/", Page::Status(503));
-        same(
-            &format!("{what}\nthe second at which scrape finishes"),
+        expect!(
             run.seconds,
             times[times.len() - 1] + 1,
+            "{what}\nthe second at which scrape finishes"
         );
     }
 }
@@ -377,15 +367,15 @@ fn retry_after_overrides_one_delay() {
                 / responds with a plain 503\n\
                 its later 503s have retry_after 3 s, a link to /x and the location /y";
     late.visited(what, "/ / / /");
-    same(
-        &format!("{what}\nthe request times in seconds"),
+    expect!(
         late.times("/"),
         [0, 11, 15, 19],
+        "{what}\nthe request times in seconds"
     );
-    same(
-        &format!("{what}\nthe second at which scrape finishes"),
+    expect!(
         late.seconds,
         20,
+        "{what}\nthe second at which scrape finishes"
     );
     for after in [0, 3, 99, 3000] {
         let first = Answer {
@@ -396,14 +386,12 @@ fn retry_after_overrides_one_delay() {
             config(1, 1),
             &[("/", first), ("/", Answer::new(503)), ("/", page("a"))],
         );
-        same(
-            &format!(
-                "backoff is 10 s, and each response takes 1 s\n\
-                 / responds with 503 and retry_after {after} s, then a plain 503, then 200\n\
-                 the request times in seconds"
-            ),
+        expect!(
             run.times("/"),
             [0, after + 1, after + 22],
+            "backoff is 10 s, and each response takes 1 s\n\
+             / responds with 503 and retry_after {after} s, then a plain 503, then 200\n\
+             the request times in seconds"
         );
         run.visited("the third response links to a", "/ / / /a");
     }
@@ -430,10 +418,10 @@ fn retry_after_overrides_one_delay() {
             &[("/", first.clone()), ("/", Answer::new(503)), ("/", last)],
         );
         run.visited(&what, urls);
-        same(
-            "request times in seconds, with retry_after 0.6 and a backoff of 0.3",
+        expect!(
             run.times("/"),
             [0, 1, 3],
+            "request times in seconds, with retry_after 0.6 and a backoff of 0.3"
         );
         run.reported(&what, "/", expected);
     }
@@ -463,10 +451,10 @@ fn two_retries(config: Config) {
     );
     let mut times = [run.times("/a"), run.times("/b")].concat();
     times.sort();
-    same(
-        "request times in seconds when two URLs share one permit, return 503, and then take 5 seconds",
+    expect!(
         times,
         [1, 2, 12, 17],
+        "request times in seconds when two URLs share one permit, return 503, and then take 5 seconds"
     );
 }
 
@@ -489,10 +477,10 @@ fn dropping_the_future_cancels_its_tasks() {
             .ok();
         sleep(Duration::from_secs(1)).await;
     });
-    same(
-        "tasks alive a second after scrape was dropped",
+    expect!(
         runtime.metrics().num_alive_tasks(),
         0,
+        "tasks alive a second after scrape was dropped"
     );
 }
 
@@ -572,19 +560,19 @@ impl Run {
             .asked
             .iter()
             .flat_map(|(url, times)| vec![url.as_str(); times.len()]);
-        same(
-            &format!("{what}\nthe requested URLs, sorted"),
+        expect!(
             Vec::from_iter(all).join(" "),
             urls,
+            "{what}\nthe requested URLs, sorted"
         );
     }
 
     #[track_caller]
     fn reported(&self, what: &str, url: &str, expected: Page) {
-        same(
-            &format!("{what}\nthe report's entry for {url}"),
+        expect!(
             self.report.get(url),
             Some(&expected),
+            "{what}\nthe report's entry for {url}"
         );
     }
 
@@ -628,10 +616,10 @@ fn run_from(seed: &str, config: Config, site: &[(&str, Answer)]) -> Run {
                 .or_default()
                 .push((*at - start).as_secs());
         }
-        same(
-            &format!("{scenario}\nthe report must list exactly the requested URLs"),
+        expect!(
             Vec::from_iter(run.report.keys()),
             Vec::from_iter(run.asked.keys()),
+            "{scenario}\nthe report must list exactly the requested URLs"
         );
         run
     })

@@ -4,17 +4,10 @@ use super::{
     Deadline, call,
     header::decode,
 };
+use counted::{expect, fail};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
-
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(done: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{done}\nexpected: {expected:?}\nactual:   {got:?}"
-    );
-}
 
 type Reply = Result<u32, CallError>;
 /// For each attempt, in ms: when it started, the timeout it carried and when it was dropped.
@@ -36,17 +29,18 @@ fn deadline_starts_at_arrival_and_is_capped_by_the_limit() {
         (Some(""), None),
         (Some(" 750m"), None),
     ] {
-        same(
-            &format!("the time left after from_header({header:?}) with a limit of 2 s"),
+        let got = Deadline::from_header(header, ms(2000), now).map(|d| d.0 - now);
+        expect!(
+            got,
             left.map(ms),
-            Deadline::from_header(header, ms(2000), now).map(|d| d.0 - now),
+            "the time left after from_header({header:?}) with a limit of 2 s"
         );
     }
     let got = Deadline::from_header(Some("1500n"), ms(2), now).map(|d| d.0 - now);
-    same(
-        "the time left after from_header(Some(\"1500n\")) with a limit of 2 ms",
-        Some(Duration::from_nanos(1500)),
+    expect!(
         got,
+        Some(Duration::from_nanos(1500)),
+        "the time left after from_header(Some(\"1500n\")) with a limit of 2 ms"
     );
 }
 
@@ -54,18 +48,12 @@ fn deadline_starts_at_arrival_and_is_capped_by_the_limit() {
 fn the_remaining_time_stops_at_zero() {
     let now = Instant::now();
     for (after, left) in [(3, 7), (10, 0), (11, 0)] {
-        same(
-            &format!("`remaining` after {after} of 10 ms"),
-            ms(left),
-            Deadline(now + ms(10)).remaining(now + ms(after)),
-        );
+        let got = Deadline(now + ms(10)).remaining(now + ms(after));
+        expect!(got, ms(left), "`remaining` after {after} of 10 ms");
     }
     let long = Duration::new(5_000_000, 1);
-    same(
-        "`remaining` before any time has elapsed",
-        long,
-        Deadline(now + long).remaining(now),
-    );
+    let got = Deadline(now + long).remaining(now);
+    expect!(got, long, "`remaining` before any time has elapsed");
 }
 
 #[test]
@@ -180,8 +168,10 @@ struct Running(Log, usize, Instant);
 impl Running {
     fn new(log: &Log, start: Instant, header: &str) -> Self {
         let Some(told) = decode(header) else {
-            panic!(
-                "the header passed to `send`\nexpected: a timeout from `encode`\nactual:   {header:?}"
+            fail(
+                "the header passed to `send`",
+                "a timeout from `encode`",
+                format_args!("{header:?}"),
             )
         };
         let mut all = log.lock().unwrap();
@@ -223,17 +213,14 @@ fn run(done: &str, begin: &dyn Fn(Log, Instant) -> Attempt, reply: Reply, attemp
         let end = start.elapsed().as_millis();
         sleep(ms(99_000)).await;
         let seen = log.lock().unwrap().clone();
-        assert!(
-            seen == attempts,
-            "{done}\nexpected: {}\nactual:   {}",
-            describe(attempts),
-            describe(&seen)
-        );
-        same(&format!("{done}\nthe result of `call`"), reply, got);
-        same(
-            &format!("{done}\nthe time at which `call` returns, in ms"),
-            attempts.last().map_or(0, |a| a[2]),
+        if seen != attempts {
+            fail(done, describe(attempts), describe(&seen));
+        }
+        expect!(got, reply, "{done}\nthe result of `call`");
+        expect!(
             end,
+            attempts.last().map_or(0, |a| a[2]),
+            "{done}\nthe time at which `call` returns, in ms"
         );
     });
 }

@@ -1,6 +1,6 @@
 use super::{Change, Registry, Watch};
 use Step::{Deregister, Heartbeat, Lookup, Register, Since, Wait};
-use counted::{Scenario, expect, no_panic};
+use counted::{Scenario, expect, fail, no_panic};
 
 const A: Step = Register("pay", "a", 10);
 const B: Step = Register("pay", "b", 10);
@@ -207,10 +207,9 @@ fn check(history: usize, steps: &[Step]) {
             }
             Register(service, address, ttl) => {
                 let id = no_panic!(registry.register(service, address, ttl, now), "{done}");
-                assert!(
-                    held.iter().all(|h| h.id != id),
-                    "{done}\nexpected: a new lease ID\nactual:   {id} again"
-                );
+                if held.iter().any(|h| h.id == id) {
+                    fail(&done, "a new lease ID", format_args!("{id} again"));
+                }
                 match held
                     .iter_mut()
                     .find(|h| h.left > 0 && (h.service, h.address) == (service, address))

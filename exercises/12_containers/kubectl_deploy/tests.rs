@@ -1,6 +1,6 @@
 //! Applies the manifests to a cluster that has other teams' objects.
 
-use kubebed::{Cluster, State};
+use kubernetes_lab::{Cluster, State, mismatch};
 
 const WORKING: &str = "postgres://shop:kq7v2m@postgres.data:5432/shop";
 const UNREACHABLE: &str = "postgres://shop:x3n8wd@postgres-old.data:5432/shop";
@@ -12,7 +12,8 @@ fn deployment_has_three_ready_pods() {
     let image = shop.image();
     assert!(
         image == "shop:1.0",
-        "the image is wrong\nexpected: shop:1.0\nactual:   {image}"
+        "{}",
+        mismatch("the image is wrong", "shop:1.0", image)
     );
     assert!(
         shop.object["spec"]["template"]["spec"]["containers"][1].is_null(),
@@ -35,8 +36,8 @@ fn deployment_gets_its_currency_from_a_config_map() {
     let currency = &env["CURRENCY"];
     assert!(
         currency.value == "EUR",
-        "CURRENCY is wrong\nexpected: EUR\nactual:   {}",
-        currency.value
+        "{}",
+        mismatch("CURRENCY is wrong", "EUR", &currency.value)
     );
     assert!(
         currency.from_config_map,

@@ -1,6 +1,6 @@
 //! Drains a node, and uses the pipeline's account.
 
-use kubebed::{Cluster, Permission};
+use kubernetes_lab::{Cluster, Permission};
 
 const READABLE: [&str; 4] = ["deployments", "replicasets", "pods", "pods/log"];
 

@@ -1,7 +1,7 @@
 //! Runs the script against a Deployment with three healthy pods.
 
-use kubebed::Cluster;
-use shellbed::{Run, Shell};
+use bash_runner::{Run, Shell};
+use kubernetes_lab::Cluster;
 
 const CRASHING: &str = "shop:2.0";
 const NEVER_READY: &str = "shop:2.1";

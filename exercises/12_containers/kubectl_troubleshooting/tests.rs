@@ -1,6 +1,6 @@
 //! Applies each file to a cluster that has the ConfigMap and the Secret.
 
-use kubebed::{Cluster, Deployment, State};
+use kubernetes_lab::{Cluster, Deployment, State, mismatch};
 
 const IMAGES: [&str; 8] = [
     "cart:2.0.0",
@@ -32,8 +32,12 @@ fn reports_runs_with_half_a_cpu() {
     let request = running("pending.yaml", "reports").container().cpu_request;
     assert!(
         request == Some(500),
-        "the CPU request of reports is wrong\nexpected: 500m\nactual:   {}m",
-        request.unwrap_or(0)
+        "{}",
+        mismatch(
+            "the CPU request of reports is wrong",
+            "500m",
+            format!("{}m", request.unwrap_or(0))
+        )
     );
 }
 
@@ -48,7 +52,8 @@ fn mailer_runs_with_a_read_only_root_filesystem() {
     let server = &container.env["SMTP_HOST"].value;
     assert!(
         server == "smtp.mail",
-        "the mail server is wrong\nexpected: smtp.mail\nactual:   {server}"
+        "{}",
+        mismatch("the mail server is wrong", "smtp.mail", server)
     );
 }
 

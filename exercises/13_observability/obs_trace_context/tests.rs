@@ -9,14 +9,6 @@ use super::{SpanContext, extract, inject, parse_jaeger, parse_traceparent, parse
 const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
 const SPAN: &str = "00f067aa0ba902b7";
 
-#[track_caller]
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, got: T) {
-    assert!(
-        expected == got,
-        "{what}\nexpected: {expected:?}\nactual:   {got:?}"
-    );
-}
-
 fn known(sampled: bool) -> SpanContext {
     SpanContext {
         trace: 0x4bf92f3577b34da6a3ce929d0e0e4736,
@@ -262,10 +254,10 @@ fn extract_prefers_one_valid_traceparent() {
 fn header<'a>(headers: &'a [(String, String)], name: &str) -> &'a str {
     let mut names: Vec<&str> = headers.iter().map(|each| &*each.0).collect();
     names.sort_unstable();
-    same(
-        "the header names returned by inject",
-        vec!["traceparent", "tracestate", "uber-trace-id"],
+    expect!(
         names,
+        vec!["traceparent", "tracestate", "uber-trace-id"],
+        "the header names returned by inject"
     );
     &headers.iter().find(|each| each.0 == name).unwrap().1
 }
@@ -299,10 +291,11 @@ fn inject_writes_both_formats_at_full_width() {
                 format!("{trace:032x}:{span:016x}:0:0{flags}"),
             ),
         ] {
-            same(
-                &format!("inject's {name} for trace {trace:#x}, span {span:#x}, sampled {sampled}"),
+            let value = header(&got, name);
+            expect!(
+                value,
                 &*expected,
-                header(&got, name),
+                "inject's {name} for trace {trace:#x}, span {span:#x}, sampled {sampled}"
             );
         }
     }
@@ -322,20 +315,20 @@ fn own_member_comes_first() {
         ("shop=1,c=2,b=3,a=4", "shop=9,c=2,b=3,a=4"),
     ] {
         let got = inject(known(true), &pairs(state), ("shop", "9"));
-        same(
-            &format!(
-                "tracestate, when shop=9 is injected into {:?}",
-                short(state)
-            ),
+        let value = short(header(&got, "tracestate"));
+        expect!(
+            value,
             short(expected),
-            short(header(&got, "tracestate")),
+            "tracestate, when shop=9 is injected into {:?}",
+            short(state)
         );
     }
     let got = inject(known(false), &pairs("a= b"), ("me", " X"));
-    same(
-        "tracestate, when \"me= X\" is injected into \"a= b\", not sampled",
+    let value = header(&got, "tracestate");
+    expect!(
+        value,
         "me= X,a= b",
-        header(&got, "tracestate"),
+        "tracestate, when \"me= X\" is injected into \"a= b\", not sampled"
     );
 }
 
@@ -355,23 +348,24 @@ fn context_round_trips_through_opentelemetry() {
             .into_iter()
             .collect();
         let jaeger = format!("{trace:032x}:{span:016x}:0:0{}", u8::from(context.sampled));
-        same(
-            "inject's uber-trace-id",
-            Some(&jaeger),
+        expect!(
             sent.get("uber-trace-id"),
+            Some(&jaeger),
+            "inject's uber-trace-id"
         );
-        same(
-            "the length of inject's traceparent",
-            Some(55),
+        expect!(
             sent.get("traceparent").map(String::len),
+            Some(55),
+            "the length of inject's traceparent"
         );
         let (peer, mut back) = (TraceContextPropagator::new(), HashMap::new());
         peer.inject_context(&peer.extract(&sent), &mut back);
         let back: Vec<(&str, &str)> = back.iter().map(|(k, v)| (k.as_str(), v.as_str())).collect();
-        same(
-            "extract, after the headers from inject have passed through OpenTelemetry",
+        let got = extract(&back);
+        expect!(
+            got,
             Some((context, pairs("shop=9,a=1"))),
-            extract(&back),
+            "extract, after the headers from inject have passed through OpenTelemetry"
         );
     });
 }

@@ -1,8 +1,10 @@
 //! Checks `alertmanager.yml` with amtool and the real Alertmanager, and runs `maintenance.sh` on it.
 
-use prombed::{Alert, Alertmanager, AlertmanagerConfig, HOUR, MINUTE, Timing, format_duration};
+use bash_runner::{Run, Shell};
+use prometheus_lab::{
+    Alert, Alertmanager, AlertmanagerConfig, HOUR, MINUTE, Timing, format_duration, mismatch,
+};
 use serde_json::Value;
-use shellbed::{Run, Shell};
 
 const SHOP_PAGE: &str = "ServiceDown job=shop severity=page";
 const PAYMENTS_PAGE: &str = "ManyErrors job=payments severity=page";
@@ -53,7 +55,12 @@ fn each_receiver_calls_its_webhook() {
         let webhooks = config.webhooks(receiver);
         assert!(
             webhooks == [url],
-            "the receiver {receiver} has the wrong webhooks\nexpected: [{url:?}]\nactual:   {webhooks:?}"
+            "{}",
+            mismatch(
+                &format!("the receiver {receiver} has the wrong webhooks"),
+                format!("[{url:?}]"),
+                format!("{webhooks:?}")
+            )
         );
         alertmanager.expect_delivery(&Alert::new(alert), url);
     }
@@ -125,9 +132,12 @@ fn each_receiver_has_its_durations() {
             };
             assert!(
                 actual == expected,
-                "the route of {alert} to {receiver} has the wrong durations\nexpected: {}\nactual:   {}",
-                describe(expected),
-                describe(actual)
+                "{}",
+                mismatch(
+                    &format!("the route of {alert} to {receiver} has the wrong durations"),
+                    describe(expected),
+                    describe(actual)
+                )
             );
         }
     }
@@ -241,7 +251,7 @@ fn maintenance_does_not_start_without_a_silence() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    prombed::serve(
+    prometheus_lab::serve(
         "You're on call for the shop and for payments. Open these pages in a browser:",
         &[],
         &[],
@@ -289,9 +299,12 @@ fn expect_receivers(alert: &str, expected: &[&str]) {
     let actual = routing().receivers(&alert);
     assert!(
         actual == expected,
-        "`amtool config routes test` sends {alert} to the wrong receivers\nexpected: {}\nactual:   {}",
-        expected.join(", "),
-        actual.join(", ")
+        "{}",
+        mismatch(
+            &format!("`amtool config routes test` sends {alert} to the wrong receivers"),
+            expected.join(", "),
+            actual.join(", ")
+        )
     );
 }
 
@@ -311,11 +324,15 @@ fn expect_groups(alerts: &[&str], expected: &[&str]) {
     actual.sort();
     assert!(
         actual == expected,
-        "{} alerts fire for three jobs. Each line is a notification, with its number of alerts.\n\
-         expected: {}\nactual:   {}",
-        alerts.len(),
-        expected.join("\n          "),
-        actual.join("\n          ")
+        "{}",
+        mismatch(
+            &format!(
+                "{} alerts fire for three jobs. Each line is a notification, with its number of alerts.",
+                alerts.len()
+            ),
+            expected.join("\n          "),
+            actual.join("\n          ")
+        )
     );
 }
 

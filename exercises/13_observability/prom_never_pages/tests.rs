@@ -1,8 +1,8 @@
 //! Checks each step from a failing request to the pager, and then all of them together.
 
-use prombed::{
+use prometheus_lab::{
     Alert, Alertmanager, AlertmanagerConfig, Firing, History, MINUTE, Prometheus, PrometheusConfig,
-    RuleFile, Seconds, Stack, format_duration,
+    RuleFile, Seconds, Stack, format_duration, mismatch,
 };
 
 const PAGER: &str = "http://pager:8080/shop";
@@ -27,7 +27,10 @@ fn the_rule_fires_for_many_errors_but_not_for_a_few() {
     expect_firing(10);
 
     if let Some(firing) = replay(2).first() {
-        panic!("2% of the requests fail from 15m on\nexpected: no alert\nactual:   {firing}");
+        panic!(
+            "{}",
+            mismatch("2% of the requests fail from 15m on", "no alert", firing)
+        );
     }
 }
 
@@ -114,7 +117,7 @@ fn the_page_arrives() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    prombed::serve(
+    prometheus_lab::serve(
         "Half of the shop's requests are failing, and nobody has been paged. Open these pages in a browser:",
         &["errors"],
         &[Alert::new(STAGING_DOWN)],
@@ -135,7 +138,12 @@ fn expect_rule_and_targets(prometheus: &Prometheus) {
     let instances = Vec::from_iter(targets.iter().map(|target| target.label("instance")));
     assert!(
         instances == SHOP,
-        "the job shop has the wrong targets\nexpected: {SHOP:?}\nactual:   {instances:?}"
+        "{}",
+        mismatch(
+            "the job shop has the wrong targets",
+            format!("{SHOP:?}"),
+            format!("{instances:?}")
+        )
     );
     for target in &targets {
         if let Some(error) = &target.error {
@@ -179,10 +187,15 @@ fn expect_firing(percent: u64) {
     };
     assert!(
         firings.first().is_some_and(is_right),
-        "{percent}% of the requests fail from 15m on, and the shop is scraped every {}\n\
-         expected: {expected} fires by 25m and never resolves\nactual:   {}",
-        format_duration(PrometheusConfig::read().scrape_interval("shop")),
-        firings.first().map_or("no alert".into(), Firing::to_string)
+        "{}",
+        mismatch(
+            &format!(
+                "{percent}% of the requests fail from 15m on, and the shop is scraped every {}",
+                format_duration(PrometheusConfig::read().scrape_interval("shop"))
+            ),
+            format!("{expected} fires by 25m and never resolves"),
+            firings.first().map_or("no alert".into(), Firing::to_string)
+        )
     );
 }
 

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use prombed::{
+use prometheus_lab::{
     Alert, AlertmanagerConfig, Firing, History, MINUTE, PrometheusConfig, RuleFile, Seconds, Stack,
-    Target, format_duration,
+    Target, format_duration, mismatch,
 };
 
 const INTERVAL: Seconds = 15;
@@ -39,13 +39,21 @@ fn every_target_is_scraped() {
         let instance = target.label("instance");
         assert!(
             target.interval == INTERVAL,
-            "{instance} has the wrong scrape interval\nexpected: 15s\nactual:   {}",
-            format_duration(target.interval)
+            "{}",
+            mismatch(
+                &format!("{instance} has the wrong scrape interval"),
+                "15s",
+                format_duration(target.interval)
+            )
         );
         assert!(
             target.label("zone") == zone,
-            "{instance} has the wrong zone label\nexpected: {zone:?}\nactual:   {:?}",
-            target.label("zone")
+            "{}",
+            mismatch(
+                &format!("{instance} has the wrong zone label"),
+                format!("{zone:?}"),
+                format!("{:?}", target.label("zone"))
+            )
         );
     }
 
@@ -68,8 +76,12 @@ fn an_alert_reaches_its_receiver() {
         for interval in RuleFile::read().intervals(config.evaluation_interval()) {
             assert!(
                 interval == INTERVAL,
-                "rules are evaluated at the wrong interval\nexpected: 15s\nactual:   {}",
-                format_duration(interval)
+                "{}",
+                mismatch(
+                    "rules are evaluated at the wrong interval",
+                    "15s",
+                    format_duration(interval)
+                )
             );
         }
     }
@@ -151,15 +163,19 @@ fn no_group_is_evaluated_less_often() {
     let interval = rules().longest_interval().unwrap_or(INTERVAL);
     assert!(
         interval <= INTERVAL,
-        "a group's `interval` overrides the evaluation interval\nexpected: 15s\nactual:   {}",
-        format_duration(interval)
+        "{}",
+        mismatch(
+            "a group's `interval` overrides the evaluation interval",
+            "15s",
+            format_duration(interval)
+        )
     );
 }
 
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    prombed::serve(
+    prometheus_lab::serve(
         "You're on call for the shop. Open these pages in a browser:",
         &[],
         &[],
@@ -179,7 +195,12 @@ fn targets_of<'a>(job: &str, instances: &[&str], targets: &'a [Target]) -> Vec<&
     let addresses = Vec::from_iter(addresses.flatten());
     assert!(
         addresses == instances,
-        "the job {job} has the wrong targets\nexpected: {instances:?}\nactual:   {addresses:?}"
+        "{}",
+        mismatch(
+            &format!("the job {job} has the wrong targets"),
+            format!("{instances:?}"),
+            format!("{addresses:?}")
+        )
     );
     found
 }
@@ -226,8 +247,8 @@ fn expect_no_page(situation: &str, downtime: Downtime<'_>) {
     let pages = pages(downtime, false);
     assert!(
         pages.is_empty(),
-        "{situation}\nexpected: no page\nactual:   {}",
-        describe(&pages)
+        "{}",
+        mismatch(situation, "no page", describe(&pages))
     );
 }
 
@@ -239,13 +260,10 @@ fn expect_one_page(situation: &str, downtime: Downtime<'_>) {
             && (5 * MINUTE..=10 * MINUTE).contains(&page.start)
             && (25 * MINUTE..=35 * MINUTE).contains(&page.end.unwrap_or(END))
     };
-    assert!(
-        pages.len() == 1 && is_right(&pages[0]),
-        "{situation}\n\
-         expected: ShopDown{{severity=\"page\"}} fires by 10m and resolves between 25m and 35m\n\
-         actual:   {}",
-        describe(&pages)
-    );
+    if pages.len() != 1 || !is_right(&pages[0]) {
+        let expected = "ShopDown{severity=\"page\"} fires by 10m and resolves between 25m and 35m";
+        panic!("{}", mismatch(situation, expected, describe(&pages)));
+    }
 }
 
 fn describe(pages: &[Firing]) -> String {

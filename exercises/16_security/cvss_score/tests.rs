@@ -1,5 +1,5 @@
 use super::cvss31_base;
-use counted::no_panic;
+use counted::{fail, no_panic};
 
 const HEARTBLEED: &str = "CVSS:3.1/AV:N/AC:L/PR:N/UI:N/S:U/C:H/I:N/A:N";
 const METRICS: [(&str, &str); 8] = [
@@ -121,10 +121,13 @@ fn check(vector: &str, expected: Option<f64>) {
     let right = got
         .zip(expected)
         .map_or(got == expected, |(a, b)| (a - b).abs() < 1e-9);
-    assert!(
-        right,
-        "{vector:?}\nexpected: {expected:?}\nactual:   {got:?}"
-    );
+    if !right {
+        fail(
+            format_args!("{vector:?}"),
+            format_args!("{expected:?}"),
+            format_args!("{got:?}"),
+        );
+    }
 }
 
 /// All scores in the order of `METRICS`, computed with the Python package `cvss`.

@@ -1,5 +1,6 @@
 use super::{Hasher, Salt, check, store};
 use argon2::{Argon2, Params};
+use counted::fail;
 
 #[test]
 fn record_contains_the_salt_and_the_salted_hash() {
@@ -12,12 +13,13 @@ fn record_contains_the_salt_and_the_salted_hash() {
         );
 
         let expected = Counting(0).hash(password, &salt);
-        assert!(
-            record.hash == expected,
-            "store({password:?}): the hash of this password with its salt\n\
-             expected: {expected:02x?}\nactual:   {:02x?}",
-            record.hash
-        );
+        if record.hash != expected {
+            fail(
+                format_args!("store({password:?}): the hash of this password with its salt"),
+                format_args!("{expected:02x?}"),
+                format_args!("{:02x?}", record.hash),
+            );
+        }
     }
 }
 

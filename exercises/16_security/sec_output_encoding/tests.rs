@@ -1,16 +1,19 @@
 use super::html::{Token, decode, tokenize};
 use super::{Profile, escape_html, render, safe_url, script_json};
-use counted::{expect, no_panic};
+use counted::{expect, fail, no_panic};
 use serde_json::{Value, json};
 
 #[test]
 fn escaped_text_has_no_markup_characters() {
     for text in STRINGS {
         let escaped = no_panic!(escape_html(text), "escape_html({text:?})");
-        assert!(
-            !escaped.contains(['<', '>', '"', '\'']),
-            "escape_html({text:?})\nexpected: no angle brackets or quotes\nactual:   {escaped:?}"
-        );
+        if escaped.contains(['<', '>', '"', '\'']) {
+            fail(
+                format_args!("escape_html({text:?})"),
+                "no angle brackets or quotes",
+                format_args!("{escaped:?}"),
+            );
+        }
     }
 }
 
@@ -27,10 +30,13 @@ fn escaped_text_decodes_to_the_original() {
     // Browsers decode many more references than the tokenizer does, some without a semicolon.
     for text in ["&copy;", "&copy", "&#60"] {
         let escaped = no_panic!(escape_html(text), "escape_html({text:?})");
-        assert!(
-            !escaped.contains(text),
-            "escape_html({text:?})\nexpected: an escaped ampersand\nactual:   {escaped:?}"
-        );
+        if escaped.contains(text) {
+            fail(
+                format_args!("escape_html({text:?})"),
+                "an escaped ampersand",
+                format_args!("{escaped:?}"),
+            );
+        }
     }
 }
 
@@ -86,15 +92,14 @@ fn everything_outside_the_allowlist_is_rejected() {
 fn script_json_round_trips_without_angle_brackets() {
     for text in STRINGS {
         for value in [json!(text), json!({text: [text, 1, null, "\0\r"]})] {
-            let script = no_panic!(script_json(&value), "script_json({value})");
-            assert!(
-                !script.contains('<'),
-                "script_json({value})\nexpected: JSON without a `<`\nactual:   {script}"
-            );
-            assert!(
-                serde_json::from_str::<Value>(&script).is_ok_and(|parsed| parsed == value),
-                "script_json({value})\nexpected: valid JSON for the same value\nactual:   {script}"
-            );
+            let call = format_args!("script_json({value})");
+            let script = no_panic!(script_json(&value), "{call}");
+            if script.contains('<') {
+                fail(call, "JSON without a `<`", &script);
+            }
+            if !serde_json::from_str::<Value>(&script).is_ok_and(|parsed| parsed == value) {
+                fail(call, "valid JSON for the same value", &script);
+            }
         }
     }
 }
@@ -307,12 +312,13 @@ fn check_page(name: &str, website: &str, href: &str, settings: Value) {
     expected.retain(|token| *token != Token::Text(String::new()));
     for index in 0..=expected.len() {
         let (expected, got) = (expected.get(index), tokens.get(index));
-        assert!(
-            got == expected,
-            "{input}\nyour page: {page:?}\nthe first difference in what a browser parses\n\
-             expected: {}\nactual:   {}",
-            describe(expected),
-            describe(got)
-        );
+        if got != expected {
+            let what = "the first difference in what a browser parses";
+            fail(
+                format_args!("{input}\nyour page: {page:?}\n{what}"),
+                describe(expected),
+                describe(got),
+            );
+        }
     }
 }

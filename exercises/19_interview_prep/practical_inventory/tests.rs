@@ -16,7 +16,8 @@ fn same(calls: &[String], expected: &dyn Debug, actual: &dyn Debug) {
         } else {
             earlier.join(", ")
         };
-        panic!("{last}\nexpected: {expected}\nactual:   {actual}\nearlier calls: {earlier}");
+        let actual = format_args!("{actual}\nearlier calls: {earlier}");
+        counted::fail(last, expected, actual);
     }
 }
 

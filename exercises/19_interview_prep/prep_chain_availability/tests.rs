@@ -1,13 +1,17 @@
 use super::hours_down;
-use counted::no_panic;
+use counted::{fail, no_panic};
 
 fn check(parts: &[(f64, u32)], expected: f64) {
     let call = format_args!("hours_down({parts:?}), where each pair is (availability, replicas)");
     let got = no_panic!(hours_down(parts), "{call}");
-    assert!(
-        (got - expected).abs() < 1e-6,
-        "{call}\nexpected: {expected:.6}\nactual:   {got:.6}"
-    );
+    let is_close = (got - expected).abs() < 1e-6;
+    if !is_close {
+        fail(
+            call,
+            format_args!("{expected:.6}"),
+            format_args!("{got:.6}"),
+        );
+    }
 }
 
 #[test]

@@ -9,6 +9,8 @@ from unittest.mock import patch
 import fork_exec_wait
 from fork_exec_wait import Exited, Killed, SpawnError, outcome, spawn, wait
 
+from practice import mismatch
+
 BLOCKED = "a call blocked for 5 s: is a write end of a pipe open, or does spawn wait for the exit?"
 FAILURES = [
     (["/no/such"], "/", "execve", errno.ENOENT),
@@ -23,7 +25,7 @@ FAILURES = [
 
 def expect(what, actual, expected):
     if actual != expected:
-        raise AssertionError(f"{what}\nexpected: {expected!r}\nactual:   {actual!r}")
+        raise AssertionError(mismatch(what, repr(expected), repr(actual)))
 
 
 def open_descriptors():

@@ -9,7 +9,7 @@ import futex_mutex
 from futex import Futex
 from futex_mutex import Mutex
 
-from practice import TestCase, expect
+from practice import TestCase, expect, mismatch
 from thread_scheduler import concurrently, pause, races, settle
 
 schedules = partial(thread_scheduler.explored, futex_mutex)
@@ -43,10 +43,8 @@ class Tests(TestCase):
         expect("3 threads were asleep before unlock: those that got the lock", section.done, 3)
         wakes = [call for call in calls if call.startswith("wake")]
         if set(wakes) != {"wake(1)"} or len(wakes) > 4:
-            self.fail(
-                "4 threads unlock in turn: the calls to wake\n"
-                f"expected: wake(1), at most 4 times\nactual:   {', '.join(wakes) or 'none'}"
-            )
+            what = "4 threads unlock in turn: the calls to wake"
+            self.fail(mismatch(what, "wake(1), at most 4 times", ", ".join(wakes) or "none"))
         calls.clear()
         section.visit()
         expect("the system calls once the contention is over", calls, [])

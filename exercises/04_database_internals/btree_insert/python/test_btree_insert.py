@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 from btree_insert import BPlusTree, Internal, Leaf
 
-from practice import LARGE_IDS, TestCase, cases, check_calls, fresh, random_calls
+from practice import LARGE_IDS, TestCase, cases, check_calls, fresh, mismatch, random_calls
 
 
 def draw(node):
@@ -18,7 +18,7 @@ def draw(node):
 
 def same(what, expected, actual):
     if expected != actual:
-        raise AssertionError(f"{what}\nexpected: {expected}\nactual:   {actual}")
+        raise AssertionError(mismatch(what, expected, actual))
 
 
 def attempt(what, function, *args):

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 from cache_aside_backends import CacheError, Entry, SourceError
 from cache_aside_ttl import CacheAside
 
-from practice import TestCase, Valid, cases, fresh, random_calls, similar_names
+from practice import TestCase, Valid, cases, fresh, mismatch, random_calls, similar_names
 
 MISS = ["cache.get", "source.read", "cache.set"]
 
@@ -136,8 +136,8 @@ class World:
 
     def expect(self, what, actual, expected):
         if expected != actual:
-            lines = [*self.log, what, f"expected: {expected!r}", f"actual:   {actual!r}"]
-            raise AssertionError("\n".join(lines))
+            lines = [*self.log, what]
+            raise AssertionError(mismatch("\n".join(lines), repr(expected), repr(actual)))
 
     def run(self, method, *args):
         self.log.append(f"at {self.now}: {method}({', '.join(map(repr, args))})")

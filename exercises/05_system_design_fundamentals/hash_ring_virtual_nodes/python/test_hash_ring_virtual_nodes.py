@@ -4,7 +4,16 @@ from itertools import permutations
 
 from hash_ring_virtual_nodes import HashRing
 
-from practice import OverBudget, TestCase, cases, counted, fresh, random_calls, similar_names
+from practice import (
+    OverBudget,
+    TestCase,
+    cases,
+    counted,
+    fresh,
+    mismatch,
+    random_calls,
+    similar_names,
+)
 
 KEYS = ["", " Key ", "clé", *(f"user:{i}" for i in range(12))]
 
@@ -57,10 +66,9 @@ class Tests(TestCase):
         ring.add("d", 1)
         moved = [new for old, new in zip(before, map(ring.owner, keys)) if old != new]
         if set(moved) != {"d"} or not 400 <= len(moved) <= 600:
-            self.fail(
-                "d joins a, b and c, which own 2,000 keys\nexpected: about 500 move, all to d\n"
-                f"actual:   {len(moved)} move, {moved.count('d')} of them to d"
-            )
+            what = "d joins a, b and c, which own 2,000 keys"
+            actual = f"{len(moved)} move, {moved.count('d')} of them to d"
+            self.fail(mismatch(what, "about 500 move, all to d", actual))
 
     def test_matches_the_model_on_random_changes(self):
         for rng, size in cases(16, 8):
@@ -172,10 +180,8 @@ def check(steps, hash_fn=sha256, keys=KEYS, counts=()):
             ]
             for call, actual, expected in results:
                 if actual != expected:
-                    raise AssertionError(
-                        f"{', '.join(log)}\n{call}, where the key's hash is {start}\n"
-                        f"expected: {expected!r}\nactual:   {actual!r}"
-                    )
+                    what = f"{', '.join(log)}\n{call}, where the key's hash is {start}"
+                    raise AssertionError(mismatch(what, repr(expected), repr(actual)))
 
 
 def adding(nodes):

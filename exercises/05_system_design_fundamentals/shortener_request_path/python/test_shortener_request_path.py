@@ -1,7 +1,7 @@
 from shortener_request_path import KeyReused, RateLimited, Unavailable, create, encode, resolve
 from shortener_services import Cached, Down, Link, Services
 
-from practice import TestCase, cases, fresh, similar_names
+from practice import TestCase, cases, fresh, mismatch, similar_names
 
 URL, OTHER = "https://shop.test/tea", "https://shop.test/Gâteau/?a#b "
 FULL_PATH = ["cache_get", "read_follower", "read_leader", "cache_set"]
@@ -126,8 +126,8 @@ class World(Services):
 
     def expect(self, what, actual, expected):
         if actual != expected:
-            lines = [*self.log[-12:], what, f"expected: {expected!r}", f"actual:   {actual!r}"]
-            raise AssertionError("\n".join(lines))
+            lines = [*self.log[-12:], what]
+            raise AssertionError(mismatch("\n".join(lines), repr(expected), repr(actual)))
 
     def run(self, function, args, expected):
         failing = f", failing: {self.failing}" if self.failing else ""

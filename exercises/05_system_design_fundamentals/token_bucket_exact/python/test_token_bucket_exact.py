@@ -3,7 +3,7 @@ from math import ceil
 
 from token_bucket_exact import RateLimited, TokenBucket
 
-from practice import TestCase, cases, expect, fresh
+from practice import TestCase, cases, expect, fresh, mismatch
 
 SECOND = 10**9
 YEAR = 365 * 86_400 * SECOND
@@ -110,5 +110,4 @@ def check(capacity, per_sec, calls, start=0):
         except RateLimited as error:
             actual = error.retry_after
         if actual != expected:
-            log += [f"expected: {describe(expected)}", f"actual:   {describe(actual)}"]
-            raise AssertionError("\n".join(log))
+            raise AssertionError(mismatch("\n".join(log), describe(expected), describe(actual)))

@@ -2,7 +2,7 @@ from itertools import cycle, groupby
 
 from instagram_sharded_ids import IdGenerator, SequenceExhausted, ShardMap, compose, split
 
-from practice import LARGE_IDS, TestCase, cases, check_calls, fresh, random_calls
+from practice import LARGE_IDS, TestCase, cases, check_calls, fresh, mismatch, random_calls
 
 RESTART = "restart"
 
@@ -40,9 +40,9 @@ class Tests(TestCase):
             generator = IdGenerator(5, cycle(times).__next__)
             ids = [generator.next_id() for _ in range(4)]
             if ids != sorted(set(ids)):
+                what = f"the clock alternates between {times[0]} and {times[1]} ms on every read"
                 raise AssertionError(
-                    f"the clock alternates between {times[0]} and {times[1]} ms on every read\n"
-                    f"expected: increasing IDs\nactual:   {'; '.join(map(describe, ids))}"
+                    mismatch(what, "increasing IDs", "; ".join(map(describe, ids)))
                 )
 
     def test_no_duplicate_ids_after_a_restart(self):
@@ -93,7 +93,7 @@ def pack(ms, shard, sequence):
 
 def expect(call, actual, expected):
     if actual != expected:
-        raise AssertionError(f"{call}\nexpected: {expected}\nactual:   {actual}")
+        raise AssertionError(mismatch(call, expected, actual))
 
 
 def describe(photo_id):
@@ -135,9 +135,7 @@ def check(steps, shard=5, last=None):
             runs = [(at, len(list(run))) for at, run in groupby(steps[: i + 1])]
             log = [at if at == RESTART else f"{n} x next_id() at {at} ms" for at, n in runs]
             call = f"{start}\n{', '.join(log)}"
-            raise AssertionError(
-                f"{call}\nexpected: {describe(expected)}\nactual:   {describe(actual)}"
-            )
+            raise AssertionError(mismatch(call, describe(expected), describe(actual)))
 
 
 class ShardModel:

@@ -8,7 +8,7 @@ import netflix_edge_range_cache
 from edge_http import OriginError, RangeNotSatisfiable, Request, Response, parse_range
 from netflix_edge_range_cache import Edge
 
-from practice import Rejected, TestCase, cases, fresh
+from practice import Rejected, TestCase, cases, fresh, mismatch
 from thread_scheduler import concurrently, pause, races, settle, uninterrupted
 
 VERSIONS = {"v1": b"ABCDEFGHIJ", "v2": b"klmnopqrstuvw", "v3": b"0123456"}
@@ -227,7 +227,7 @@ class World:
 
     def expect(self, what, actual, expected):
         if actual != expected:
-            self.fail(f"{what}\nexpected: {expected}\nactual:   {actual}")
+            self.fail(mismatch(what, expected, actual))
 
     def run(self, requests, together):
         """Handles the requests with `concurrently` or in a race, and returns the responses."""

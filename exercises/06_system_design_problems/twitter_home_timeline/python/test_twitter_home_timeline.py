@@ -3,7 +3,7 @@ from itertools import product
 from timeline_store import Store
 from twitter_home_timeline import Page, follow, home, post
 
-from practice import TestCase, cases, fresh
+from practice import TestCase, cases, fresh, mismatch
 
 
 class Tests(TestCase):
@@ -96,13 +96,15 @@ class World:
                 getattr(self.store, name)(*args)
             self.at_most("IDs in zed's timeline", len(self.store.timeline("zed").ids), cap)
 
-    def fail(self, message):
+    def describe(self, what):
         setup = f"the cap is {self.store.cap}, the threshold is 3, and star is a celebrity"
-        raise AssertionError("\n".join([setup, *self.log, message]))
+        return "\n".join([setup, *self.log, what])
 
     def at_most(self, what, actual, limit):
         if actual > limit:
-            self.fail(f"{what}: expected at most {limit}, actual {actual}")
+            raise AssertionError(
+                self.describe(f"{what}: expected at most {limit}, actual {actual}")
+            )
 
     def page(self, reader, before, limit, is_covered=False):
         followed = self.truth.followed(reader)
@@ -113,7 +115,7 @@ class World:
         actual = home(self.store, fresh(reader), fresh(before), limit)
         call = f"home({reader}, before={before}, limit={limit})"
         if actual != expected:
-            self.fail(f"{call}\nexpected: {expected}\nactual:   {actual}")
+            raise AssertionError(mismatch(self.describe(call), expected, actual))
         self.at_most(f"{call}, IDs requested at a time", self.store.largest_count, limit + 1)
         if is_covered or self.posts <= self.store.cap:
             celebrities = sum(map(self.truth.is_celebrity, followed))

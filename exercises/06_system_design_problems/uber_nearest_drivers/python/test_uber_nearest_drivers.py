@@ -3,7 +3,7 @@ from random import Random
 from driver_grid import Grid, Place, cell_of, meters, nearest_possible, work
 from uber_nearest_drivers import Dispatch, geohash
 
-from practice import LARGE_IDS, TestCase, cases, fresh, random_calls
+from practice import LARGE_IDS, TestCase, cases, fresh, mismatch, random_calls
 
 HERE, NEAR, FAR = Place(0.005, 0.005), Place(0.005, 0.006), Place(0.005, 0.025)
 
@@ -110,9 +110,7 @@ class Tests(TestCase):
 
 def expect(log, actual, expected):
     if actual != expected:
-        raise AssertionError(
-            "\n".join([*log[-16:], f"expected: {expected}", f"actual:   {actual}"])
-        )
+        raise AssertionError(mismatch("\n".join(log[-16:]), expected, actual))
 
 
 class Model:

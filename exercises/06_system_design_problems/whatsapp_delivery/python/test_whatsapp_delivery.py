@@ -3,7 +3,7 @@ from copy import deepcopy
 from chat_frames import Ack, Message, Receipt, Resume, Send, Status, Stored
 from whatsapp_delivery import Disk, Phone, Server
 
-from practice import TestCase, cases, check_calls, fresh, random_calls
+from practice import TestCase, cases, check_calls, fresh, mismatch, random_calls
 
 RESTART = "the server restarts"
 
@@ -141,9 +141,7 @@ class Tests(TestCase):
 
 def expect(log, actual, expected):
     if actual != expected:
-        raise AssertionError(
-            "\n".join([*log[-14:], f"expected: {expected!r}", f"actual:   {actual!r}"])
-        )
+        raise AssertionError(mismatch("\n".join(log[-14:]), repr(expected), repr(actual)))
 
 
 def check_server(members, steps):

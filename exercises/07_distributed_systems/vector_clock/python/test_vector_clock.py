@@ -2,7 +2,7 @@ from itertools import product
 
 from vector_clock import Causality, VectorClock, maximal
 
-from practice import TestCase, cases, fresh
+from practice import TestCase, cases, fresh, mismatch
 
 SMALL = [
     {node: count for node, count in zip("abc", counts) if count is not None}
@@ -101,7 +101,7 @@ def covers(a, b):
 
 def same(what, expected, actual):
     if expected != actual:
-        raise AssertionError(f"{what}\nexpected: {expected}\nactual:   {actual}")
+        raise AssertionError(mismatch(what, expected, actual))
 
 
 def check_update(method, a, b, expected, *node):

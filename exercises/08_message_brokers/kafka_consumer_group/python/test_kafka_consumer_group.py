@@ -8,7 +8,7 @@ from kafka_consumer_group import (
     range_assign,
 )
 
-from practice import Rejected, TestCase, cases, fresh, similar_names
+from practice import Rejected, TestCase, cases, fresh, mismatch, similar_names
 
 T, U, P = {"t"}, {"t", "u"}, ("t", 0)
 PLAN = {"a": {P}, "b": {("t", 1)}}
@@ -106,7 +106,7 @@ class Tests(TestCase):
             plan = range_assign(fresh(members), fresh(counts))
             if plan != wanted:
                 call = f"range_assign({show(members)}, {show(counts)}) (in the order {names})"
-                raise Rejected(f"{call}\nexpected: {show(wanted)}\nactual:   {show(plan)}")
+                raise Rejected(mismatch(call, show(wanted), show(plan)))
 
 
 def show(value):
@@ -194,4 +194,4 @@ def check(*steps, model=None):
                 calls = f"...\n{calls}" if len(history) > 40 else calls
                 session, rebalance = model.timeouts
                 what = f"session timeout {session}, rebalance timeout {rebalance}\n{calls}\n{what}"
-                raise Rejected(f"{what}\nexpected: {show(expected)}\nactual:   {show(actual)}")
+                raise Rejected(mismatch(what, show(expected), show(actual)))

@@ -5,7 +5,7 @@ import fake_web
 from async_web_scraper import Config, Page, scrape
 from fake_web import Reply, Stuck, Web
 
-from practice import Rejected, TestCase, cases, expect, fresh
+from practice import Rejected, TestCase, cases, expect, fresh, mismatch
 
 A, B = "http://a.test/", "http://b.test/"
 CONFIG = Config(["a.test", "b.test"], 50, total=9, per_host=9, max_bytes=999, attempts=1, backoff=2)
@@ -168,7 +168,5 @@ class Tests(TestCase):
             expect(f"{what}: the report's keys", sorted(web.report), sorted(reached))
             for name, limit, peak in [("total", 3, web.peak), ("per_host", 2, web.peak_per_host)]:
                 if peak > limit:
-                    raise Rejected(
-                        f"{what}: the requests in flight, including retries, with {name}={limit}\n"
-                        f"expected: at most {limit}\nactual:   {peak}"
-                    )
+                    count = f"the requests in flight, including retries, with {name}={limit}"
+                    raise Rejected(mismatch(f"{what}: {count}", f"at most {limit}", peak))

@@ -9,7 +9,7 @@ from threading import Thread
 import breaker_state_machine
 from breaker_state_machine import Breaker, BreakerBusy, BreakerOpen, Config, Outcome
 
-from practice import TestCase, cases
+from practice import TestCase, cases, mismatch
 from thread_scheduler import check_atomic, races, settle
 
 CONFIG = Config(window=60, min_calls=4, percent=50, pause=10, max_pause=35, trials=1)
@@ -38,7 +38,7 @@ class Script:
     def expect(self, expected, actual):
         if expected != actual:
             steps = f"{self.config}\n{', '.join(self.steps)}"
-            raise AssertionError(f"{steps}\nexpected: {expected}\nactual:   {actual}")
+            raise AssertionError(mismatch(steps, expected, actual))
 
     def at(self, now):
         self.now = now

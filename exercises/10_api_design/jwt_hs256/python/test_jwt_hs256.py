@@ -9,7 +9,7 @@ from unittest.mock import patch
 import jwt_hs256
 from jwt_hs256 import InvalidToken, sign, verify
 
-from practice import TestCase, fresh
+from practice import TestCase, fresh, mismatch
 
 KEY = bytes(range(224, 256))
 HEADER, ANN, BOB = b'{"alg":"HS256"}', b'{"sub":"ann"}', b'{"sub":"bob"}'
@@ -142,7 +142,7 @@ def token(header=HEADER, claims=ANN, key=KEY):
 
 def same(what, expected, actual):
     if expected != actual:
-        raise AssertionError(f"{what}\nexpected: {expected}\nactual:   {actual}")
+        raise AssertionError(mismatch(what, expected, actual))
 
 
 def outcome(what, text, key=KEY):

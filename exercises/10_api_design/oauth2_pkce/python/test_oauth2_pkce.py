@@ -9,7 +9,7 @@ from urllib.parse import parse_qs, urlencode, urlsplit
 import oauth2_pkce
 from oauth2_pkce import AuthorizationServer, s256
 
-from practice import Rejected, TestCase, expect
+from practice import Rejected, TestCase, expect, mismatch
 from thread_scheduler import races
 
 # RFC 7636, appendix B.
@@ -60,7 +60,7 @@ def json_body(what, response):
     except ValueError:
         body = None
     if not isinstance(body, dict):
-        raise Rejected(f"{what}\nexpected: a JSON object\nactual:   {response.body!r}")
+        raise Rejected(mismatch(what, "a JSON object", repr(response.body)))
     return body
 
 
@@ -79,7 +79,7 @@ class Client:
 
     def _expect_secret(self, what, value, other=None):
         if value not in self.secrets or value == other:
-            raise Rejected(f"{what}\nexpected: a new result of new_secret()\nactual:   {value!r}")
+            raise Rejected(mismatch(what, "a new result of new_secret()", repr(value)))
 
     def authorize(self, changes):
         return self.server.authorize(urlencode({**AUTHORIZE, **changes}, doseq=True))

@@ -3,7 +3,7 @@ from random import Random, getstate
 
 from service_discovery_client import NoInstances, Resolver
 
-from practice import TestCase, cases, fresh, random_calls, similar_names
+from practice import TestCase, cases, fresh, mismatch, random_calls, similar_names
 
 
 class Tests(TestCase):
@@ -132,9 +132,7 @@ class Scenario:
         return self
 
     def reject(self, expected, actual):
-        raise AssertionError(
-            "\n".join([*self.steps, f"expected: {expected}", f"actual:   {actual}"])
-        )
+        raise AssertionError(mismatch("\n".join(self.steps), expected, actual))
 
     def at(self, now):
         self.now = now

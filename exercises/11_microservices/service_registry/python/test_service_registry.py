@@ -2,7 +2,7 @@ from itertools import count
 
 from service_registry import Change, Registry, ResyncRequired
 
-from practice import TestCase, cases, fresh, similar_names
+from practice import TestCase, cases, fresh, mismatch, similar_names
 
 
 class Tests(TestCase):
@@ -117,9 +117,7 @@ class Script:
 
     def expect(self, expected, actual, what="the result"):
         if expected != actual:
-            raise AssertionError(
-                "\n".join([*self.calls, what, f"expected: {expected}", f"actual:   {actual}"])
-            )
+            raise AssertionError(mismatch("\n".join([*self.calls, what]), expected, actual))
         return self
 
     def register(self, address, ttl=10, service="pay"):

@@ -3,7 +3,7 @@ from contextlib import closing
 
 from bound_login import login
 
-from practice import TestCase, expect
+from practice import TestCase, expect, mismatch
 
 USERS = [
     (1, "ann", "x1"),
@@ -75,6 +75,6 @@ def check(name, password, expected):
         try:
             expect(call, login(db, name, password), expected)
         except (sqlite3.Error, sqlite3.Warning, TypeError, IndexError) as error:
-            message = f"{call}\nexpected: {expected}\nactual:   raised {type(error).__name__}"
+            message = mismatch(call, expected, f"raised {type(error).__name__}")
             raise AssertionError(message) from error
         return sorted(db.statements)

@@ -2,7 +2,7 @@ from itertools import product
 
 from sec_cors_headers import PREFLIGHT_HEADERS, Request, Response, Session, protect
 
-from practice import TestCase, expect
+from practice import TestCase, expect, mismatch
 
 APP, ADMIN, EVIL = "https://app.example.com", "https://admin.example.com:8443", "https://evil.test"
 OTHERS = [
@@ -93,10 +93,8 @@ class Tests(TestCase):
                 Exchange("OPTIONS", origin=origin, **PREFLIGHT),
             ):
                 if "origin" not in it.vary():
-                    self.fail(
-                        f"{it.what}: vary\nexpected: a list that includes Origin\n"
-                        f"actual:   {it.headers.get('vary')!r}"
-                    )
+                    vary = repr(it.headers.get("vary"))
+                    self.fail(mismatch(f"{it.what}: vary", "a list that includes Origin", vary))
                 actual = [
                     it.headers.get("x-content-type-options"),
                     it.headers.get("content-security-policy"),

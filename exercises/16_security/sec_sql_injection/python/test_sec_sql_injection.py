@@ -4,7 +4,7 @@ from itertools import product
 
 from sec_sql_injection import NotAllowed, by_ids, filter_by, list_page, offers_of, search
 
-from practice import TestCase, batch_boundaries, cases, fresh, show
+from practice import TestCase, batch_boundaries, cases, fresh, mismatch, show
 
 TRICKY = ["O'Brien", "' OR 1=1 --", "x' OR '1'='1", "'; DROP TABLE users; --", '"', "50%", "%"]
 TRICKY += ["a_b", "_", "\\", "\\%", "!", "!%", "^", "#", "$", "|", "/", "~", "?", ":name", "[a]*"]
@@ -175,7 +175,7 @@ class Shop(sqlite3.Connection):
 
 def same(what, expected, actual):
     if expected != actual:
-        raise AssertionError(f"{what}\nexpected: {show(expected)}\nactual:   {show(actual)}")
+        raise AssertionError(mismatch(what, show(expected), show(actual)))
 
 
 def describe(function, args):

@@ -5,7 +5,7 @@ from random import Random
 from batch_n_plus_one import Loader
 from feed_database import SCHEMA, load_one
 
-from practice import TestCase, batch_boundaries, cases, fresh, show
+from practice import TestCase, batch_boundaries, cases, fresh, mismatch, show
 
 NAMES = ["ann", "bo", "Ann", "O'Brien", 'a,"b"', "Zoë", "%", "?", " ann", "007"]
 USERS = [f"user{i}" for i in range(230)]
@@ -106,7 +106,7 @@ class Tests(TestCase):
         self.loader, self.calls = Loader(self.db), []
 
     def reject(self, expected, actual):
-        self.fail("\n".join([*self.calls, f"expected: {expected}", f"actual:   {actual}"]))
+        self.fail(mismatch("\n".join(self.calls), expected, actual))
 
     def load(self, names, limit=3):
         """Checks a call's result, and returns the number of statements that it ran."""

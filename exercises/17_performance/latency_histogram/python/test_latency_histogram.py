@@ -4,7 +4,7 @@ import sys
 
 from latency_histogram import Histogram
 
-from practice import Rejected, TestCase, cases, expect, show
+from practice import Rejected, TestCase, cases, expect, mismatch, show
 
 POINTS = (0, 1, 250, 500, 501, 900, 990, 999, 1000)
 
@@ -80,7 +80,7 @@ class Tests(TestCase):
         rng = random.Random(1)
         if footprint(recorded(latencies(rng, 60_000))) > 2 << 20:
             self.fail(
-                "the memory for 60,000 values of all sizes\nexpected: at most 2 MiB\nactual:   more"
+                mismatch("the memory for 60,000 values of all sizes", "at most 2 MiB", "more")
             )
         values = rng.sample(range(2**30, 2**30 + 2**26), 20_000)
         histogram = recorded(values[:2_000])
@@ -118,7 +118,7 @@ def check(histogram, values, what=None, points=POINTS):
         high = min(low + low // 100, ordered[-1])
         if not isinstance(actual, int) or not low <= actual <= high:
             wanted = low if low == high else f"{low} to {high}"
-            raise Rejected(f"{call}\nexpected: {wanted}\nactual:   {actual}")
+            raise Rejected(mismatch(call, wanted, actual))
 
 
 def latencies(rng, count):

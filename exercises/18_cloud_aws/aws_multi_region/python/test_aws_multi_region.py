@@ -3,19 +3,19 @@ from itertools import product
 from aws_multi_region import Router, design, merge
 from region_simulator import REGIONS, Version, cost, simulate_traffic, simulate_writes, write_time
 
-from practice import TestCase, cases, fresh
+from practice import TestCase, cases, fresh, mismatch
 
 FALLBACKS = [dict(zip(REGIONS, row)) for row in product(["us", "ap"], ["eu", "ap"], ["eu", "us"])]
 
 
 def same(what, expected, actual):
     if expected != actual:
-        raise AssertionError(f"{what}\nexpected: {expected!r}\nactual:   {actual!r}")
+        raise AssertionError(mismatch(what, repr(expected), repr(actual)))
 
 
 def at_most(what, limit, actual):
     if actual > limit:
-        raise AssertionError(f"{what}\nexpected: at most {limit}\nactual:   {actual}")
+        raise AssertionError(mismatch(what, f"at most {limit}", actual))
 
 
 def check_router(fallback, threshold, checks):

@@ -2,7 +2,7 @@ from functools import partial
 
 from practical_job_scheduler import Scheduler
 
-from practice import TestCase, cases, fresh, show
+from practice import TestCase, cases, fresh, mismatch, show
 
 METHODS = {
     1: ["submit", "start_next", "complete", "cancel", "status"],
@@ -39,13 +39,15 @@ class Checked:
             error.args = error.args or (f"step 1: write `{name}`",)
             raise
         except Exception as error:
-            raise self.failure(f"raised {type(error).__name__}") from error
+            last, earlier = self.describe_calls()
+            raise AssertionError(f"{last}\nraised {type(error).__name__}\n{earlier}") from error
         if returns is not ... and actual != returns:
-            raise self.failure(f"expected: {show(returns)}\nactual:   {show(actual)}")
+            last, earlier = self.describe_calls()
+            raise AssertionError(f"{mismatch(last, show(returns), show(actual))}\n{earlier}")
 
-    def failure(self, what):
+    def describe_calls(self):
         *earlier, last = [f"{name}({', '.join(map(repr, args))})" for name, args in self.calls]
-        return AssertionError(f"{last}\n{what}\nearlier calls: {', '.join(earlier) or 'none'}")
+        return last, f"earlier calls: {', '.join(earlier) or 'none'}"
 
 
 class Tests(TestCase):

@@ -1,4 +1,4 @@
-//! Adds parameters and SQLSTATEs to blackbox's PostgreSQL client.
+//! Adds parameters and SQLSTATEs to the PostgreSQL client of `blackbox`.
 
 use std::io;
 

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, thread};
 
-use shellbed::{Shell, quote};
-use toolbed::{Process, Terminal, Tool};
+use bash_runner::{Shell, quote};
+use tool_runner::{Process, Terminal, Tool};
 
 use crate::provider::Provider;
 use crate::screen::{Rejection, screen_directory};
@@ -79,7 +79,7 @@ impl Checkout {
     }
 
     fn wrappers(&self, prepare: impl Fn(&str) -> Result<(), String> + Send + 'static) -> [Tool; 2] {
-        let program = toolbed::variable(PROGRAM);
+        let program = tool_runner::variable(PROGRAM);
         let configure = |tool| configure(tool, &self.aws);
         wrapper::wrappers(&program, &self.shell.path(""), configure, prepare)
     }
@@ -163,7 +163,7 @@ impl Checkout {
     /// Lets the learner run Terraform here until `backlings serve` stops. Each command first gets the
     /// latest version of their files, and `lab NAME` runs each of their `scripts`.
     pub fn serve(&self, situation: &str, scripts: &[&str], commands: &[&str]) -> ! {
-        let lab_dir = PathBuf::from(toolbed::variable("BACKLINGS_LAB_DIR"));
+        let lab_dir = PathBuf::from(tool_runner::variable("BACKLINGS_LAB_DIR"));
         let copies = Vec::from_iter(self.learner_files.iter().map(|path| {
             let original = lab_dir.join(name_of_file(path));
             (original, self.shell.path(path))
@@ -235,5 +235,5 @@ fn configure(tool: Tool, aws: &Aws) -> Tool {
 }
 
 fn announce(subcommand: &str) {
-    toolbed::announce(&format!("terraform {subcommand}"));
+    tool_runner::announce(&format!("terraform {subcommand}"));
 }

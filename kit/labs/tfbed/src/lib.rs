@@ -20,7 +20,7 @@
 //! A configuration can name servers and programs of its own, so it is screened before every command,
 //! whether a test, a script or the learner's terminal runs it. Only known blocks, resource types, local
 //! modules and backend or provider arguments are allowed. The AWS provider is the only one that is
-//! available. `toolbed` has the other guards. **This is not a sandbox:** for example, `file()` can read
+//! available. `tool-runner` has the other guards. **This is not a sandbox:** for example, `file()` can read
 //! any of the user's files.
 //!
 //! The crate compiles on Windows, but can't run a lab there.

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 
 use serde_json::{Value, json};
 use subprocess::Pool;
-use toolbed::{Process, Tool};
+use tool_runner::{Process, Tool};
 
 use crate::Aws;
 

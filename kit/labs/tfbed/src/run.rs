@@ -151,7 +151,7 @@ impl Run {
 /// Words a wrong setting as [`Run::report`] will show it.
 fn mismatch(problem: &str, expected: &str, actual: &str) -> String {
     let [problem, expected, actual] = [problem, expected, actual].map(excerpt::without_ids);
-    toolbed::mismatch(&problem, expected, actual)
+    tool_runner::mismatch(&problem, expected, actual)
 }
 
 /// Returns the text by which a plan identifies an existing object.

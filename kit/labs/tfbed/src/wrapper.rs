@@ -8,8 +8,8 @@ use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::Path;
 use std::thread;
 
-use shellbed::quote;
-use toolbed::Tool;
+use bash_runner::quote;
+use tool_runner::Tool;
 
 use crate::screen::{CommandScreen, FLAGS};
 

@@ -1,4 +1,4 @@
-//! A RabbitMQ client and a fault-injecting proxy for [`blackbox`] tests.
+//! A RabbitMQ client and a fault-injecting proxy for tests that use [`blackbox`].
 //!
 //! ```no_run
 //! use std::time::Duration;

@@ -1,4 +1,4 @@
-//! What surrounds a service in production, for [`blackbox`] tests that inject faults.
+//! What surrounds a service in production, for tests that use [`blackbox`] and inject faults.
 //!
 //! Everything here listens on a free loopback port, and stops when it's dropped. Faults are tied to
 //! events, such as the third call or a particular statement, and never to time.

@@ -11,9 +11,18 @@ static NOTES: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
 
 /// Shows `text` with the verdict, once per process. Lines after the first are the rows of a table.
 pub fn note(text: &str) {
+    note_once(text, None);
+}
+
+/// Like [`note`], for figures that backlings compares with those of the learner's previous code.
+pub fn measurement(text: &str) {
+    note_once(text, Some("measurement"));
+}
+
+fn note_once(text: &str, kind: Option<&str>) {
     let mut notes = NOTES.lock().unwrap_or_else(PoisonError::into_inner);
     if notes.insert(text.into()) {
-        announce(note_event(text), &format!("simulator note: {text}\n"));
+        announce(note_event(text, kind), &format!("simulator note: {text}\n"));
     }
 }
 
@@ -50,8 +59,10 @@ fn announce(event: Object, text: &str) {
     }
 }
 
-fn note_event(text: &str) -> Object {
-    Object::new("note").text("text", text)
+fn note_event(text: &str, kind: Option<&str>) -> Object {
+    Object::new("note")
+        .text("text", text)
+        .optional_text("kind", kind)
 }
 
 fn running_event(command: &str) -> Object {
@@ -78,7 +89,8 @@ mod tests {
     #[test]
     fn the_shared_examples_are_written_exactly() {
         let events = [
-            note_event("1 row\n| name |\n| Al   |"),
+            note_event("1 row\n| name |\n| Al   |", None),
+            note_event("Measured: 4 queries.", Some("measurement")),
             running_event("terraform plan"),
             failed_event("Prometheus stopped", "panic: no query log\n"),
             killed_event("etcd"),

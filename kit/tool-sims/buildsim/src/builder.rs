@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use learner_files::{Place, line_at};
 use parse_dockerfile::{Instruction, Stage};
-use simkit::note;
+use sim_common::note;
 
 use crate::commands::users;
 use crate::context::Context;

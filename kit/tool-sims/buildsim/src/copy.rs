@@ -2,7 +2,7 @@
 //! preserve modification times.
 
 use parse_dockerfile::Source;
-use simkit::limitation;
+use sim_common::limitation;
 
 use crate::builder::Job;
 use crate::commands::{modes, users};

@@ -2,7 +2,7 @@
 
 use parse_dockerfile::{Dockerfile, Instruction, Stage};
 use shellsim::among;
-use simkit::note;
+use sim_common::note;
 
 use crate::error::{Error, Result, refused, unsupported};
 use crate::shell::expand::{Vars, expand};

@@ -87,6 +87,6 @@ pub(crate) fn refused<T>(why: impl Into<String>) -> Result<T> {
 
 /// Reports a limitation of the simulator, with a sentence that says how to `rewrite` the file.
 pub(crate) fn unsupported<T>(what: impl AsRef<str>, rewrite: &str) -> Result<T> {
-    let message = simkit::limitation::message(what.as_ref(), rewrite);
+    let message = sim_common::limitation::message(what.as_ref(), rewrite);
     Err(Error::Unknown(message))
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use simkit::note;
+use sim_common::note;
 
 use crate::error::{Result, refused, unsupported};
 use crate::path;

@@ -2,7 +2,7 @@
 
 use parse_dockerfile::{Command, Flag, HealthcheckArguments, Instruction};
 use shellsim::among;
-use simkit::note;
+use sim_common::note;
 
 use crate::error::{Result, refused, unsupported};
 use crate::image::Image;

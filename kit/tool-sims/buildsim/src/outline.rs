@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use parse_dockerfile::{Instruction, Source};
-use simkit::note;
+use sim_common::note;
 
 use crate::error::Result;
 use crate::image::Image;

@@ -1,8 +1,8 @@
 //! The programs available on a runner.
 
 use shellsim::{Args, Call, Error, Host, Result, Shell, among, failed, path, utilities};
-use simkit::limitation::unmodeled;
-use simkit::spelling;
+use sim_common::limitation::unmodeled;
+use sim_common::spelling;
 
 use crate::project::SCRIPTS;
 use crate::shell::Runner;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use simkit::yaml::Node;
+use sim_common::yaml::Node;
 
 /// The reason a file could not be simulated.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -47,14 +47,14 @@ pub(crate) fn invalid<T>(why: impl Into<String>) -> Result<T> {
 
 /// Reports a limitation of the simulator, and how to `rewrite` the file.
 pub(crate) fn unsupported<T>(what: impl AsRef<str>, rewrite: &str) -> Result<T> {
-    Err(Error::Unknown(simkit::limitation::message(
+    Err(Error::Unknown(sim_common::limitation::message(
         what.as_ref(),
         rewrite,
     )))
 }
 
-impl From<simkit::yaml::Error> for Error {
-    fn from(error: simkit::yaml::Error) -> Self {
+impl From<sim_common::yaml::Error> for Error {
+    fn from(error: sim_common::yaml::Error) -> Self {
         Self::Invalid(error.0)
     }
 }

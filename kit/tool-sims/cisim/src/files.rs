@@ -1,7 +1,7 @@
 //! The files on a runner. Only those that scripts write have simulated contents.
 
 use shellsim::{Entry, Result, among, failed, path};
-use simkit::limitation::unmodeled;
+use sim_common::limitation::unmodeled;
 
 use crate::Texts;
 use crate::commands::relative;

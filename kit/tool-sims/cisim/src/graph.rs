@@ -2,7 +2,7 @@
 
 use crate::error::{Result, invalid};
 use serde_json::{Value, json};
-use simkit::yaml::{entries, list};
+use sim_common::yaml::{entries, list};
 use std::collections::BTreeMap;
 
 /// Maps each job to the jobs it depends on.

@@ -43,7 +43,7 @@ pub use error::Error;
 pub use project::Project;
 pub use report::{Cache, Command, Group, Job, Run, Status};
 pub use scenario::{Event, Scenario};
-pub use simkit::limitation::unmodeled;
+pub use sim_common::limitation::unmodeled;
 
 /// Variable values or file contents, keyed by name.
 type Texts = std::collections::BTreeMap<String, String>;

@@ -1,7 +1,7 @@
 //! The simulated repository, in each of its languages.
 
 use shellsim::path;
-use simkit::limitation::unmodeled;
+use sim_common::limitation::unmodeled;
 
 use crate::commands::WORKSPACE;
 use crate::{Command, Job, github, tools};
@@ -125,7 +125,7 @@ impl Project {
     /// Returns the source file for a path filter, and tells the learner about the assumption.
     pub(crate) fn changed_file(self) -> &'static str {
         let file = self.source_file();
-        simkit::note::ignored(format!(
+        sim_common::note::ignored(format!(
             "commits that a path filter would skip, because each simulated commit changes `{file}`"
         ));
         file

@@ -13,7 +13,7 @@
 //! | `duration`, `cron`, `regex` | A string in that format |
 
 use crate::error::Result;
-use simkit::yaml::{Node, Value, among, text};
+use sim_common::yaml::{Node, Value, among, text};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 

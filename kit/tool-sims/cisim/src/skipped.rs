@@ -5,9 +5,9 @@
 
 use serde_json::Value;
 use shellsim::{Call, among, path};
-use simkit::limitation::unmodeled;
-use simkit::note;
-use simkit::yaml::entries;
+use sim_common::limitation::unmodeled;
+use sim_common::note;
+use sim_common::yaml::entries;
 
 use crate::Project;
 use crate::project::SCRIPTS;

@@ -4,7 +4,7 @@ use k8s_openapi::api::networking::v1::NetworkPolicySpec;
 use k8s_openapi::api::{apps, autoscaling, batch, core, networking, policy, rbac};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use simkit::yaml::{self, Dialect};
+use sim_common::yaml::{self, Dialect};
 
 use crate::field::Field;
 use crate::kinds;

@@ -1,6 +1,6 @@
 //! The valid fields that change how a real cluster behaves, but that the simulation doesn't read.
 
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use crate::field::Field;
 

@@ -1,6 +1,6 @@
 //! Decides what happens to an object whose kind isn't simulated.
 
-use simkit::note;
+use sim_common::note;
 
 /// The kinds that Kubernetes 1.34 serves in the most common API groups.
 const BUILT_IN: [(&str, &str); 8] = [

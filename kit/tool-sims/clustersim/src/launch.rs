@@ -1,7 +1,7 @@
 //! Starts the program from the Deployment's pod template, and explains why that fails.
 
 use serde_json::Value;
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use crate::field::Field;
 use crate::limit::unsupported;

@@ -4,7 +4,7 @@
 //!   unknown fields, applies defaults, and validates the fields that the exercises use, with the
 //!   API server's error messages.
 //! - [`Manifests::route`] and [`Manifests::launch`] follow the references between objects.
-//! - [`Pod::launch`] has the checks that don't depend on the program. `kubebed` shares them.
+//! - [`Pod::launch`] has the checks that don't depend on the program. `kubernetes-lab` shares them.
 //! - [`Cluster`] simulates the controllers, the scheduler, the kubelet and traffic in one-second
 //!   steps.
 //!

@@ -2,5 +2,5 @@
 
 /// Returns an error that says that `what` is a limitation, and how to `rewrite` the file.
 pub(crate) fn unsupported<T>(what: &str, rewrite: &str) -> Result<T, String> {
-    Err(simkit::limitation::message(what, rewrite))
+    Err(sim_common::limitation::message(what, rewrite))
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
-use simkit::{kubectl, note, yaml};
+use sim_common::{kubectl, note, yaml};
 
 use crate::field::Field;
 use crate::{decode, defaults, ignored, validate};

@@ -1,6 +1,6 @@
 //! Finds out where a load balancer sends requests.
 
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use crate::{Plan, Resource, Value};
 

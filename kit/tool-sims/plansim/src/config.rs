@@ -6,7 +6,7 @@ use crate::syntax::{Source, parse};
 use crate::value::{Map, Value};
 use crate::{Plan, aws, instance, network, settings};
 use hcl_edit::structure::{Attribute, Block, Body, Structure};
-use simkit::note;
+use sim_common::note;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -3,7 +3,7 @@
 use crate::syntax::Source;
 use hcl_edit::Span;
 use learner_files::Place;
-use simkit::limitation;
+use sim_common::limitation;
 use std::fmt;
 
 /// The category of an error.

@@ -3,7 +3,7 @@
 
 use crate::error::{Result, unsupported};
 use crate::{Resource, Value};
-use simkit::note;
+use sim_common::note;
 
 pub(crate) const CONTENTS: &str = "(the contents of a file)";
 pub(crate) const ENCODED: &str = "(the contents of a file) in Base64";

@@ -1,7 +1,7 @@
 //! Evaluates security groups to decide which connections are allowed.
 
 use crate::{Cidr, Plan, Value, acl};
-use simkit::limitation;
+use sim_common::limitation;
 use std::fmt;
 use std::ops::RangeInclusive;
 use std::sync::LazyLock;

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use simkit::limitation;
-use simkit::yaml::among;
+use sim_common::limitation;
+use sim_common::yaml::among;
 
 use crate::{Resource, Value};
 

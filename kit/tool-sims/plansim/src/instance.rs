@@ -10,7 +10,7 @@ use crate::value::{Map, Value};
 use crate::{Plan, Resource, aws, depends_on, files, opaque, schema, sensitive};
 use hcl_edit::expr::Expression;
 use hcl_edit::structure::Body;
-use simkit::note;
+use sim_common::note;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -6,8 +6,8 @@ use crate::expr::Scope;
 use crate::value::{Map, Value};
 use crate::{Resource, Run, aws, schema};
 use hcl_edit::structure::Body;
-use simkit::note;
-use simkit::yaml::among;
+use sim_common::note;
+use sim_common::yaml::among;
 
 const PROVIDERS: &str = "archive aws cloudflare cloudinit datadog http local null random time tls";
 /// Types without a schema that could change the routing, access or scaling that the tests check,

@@ -16,7 +16,7 @@ use crate::instance::required;
 use crate::types::Type;
 use crate::value::{Map, Value};
 use hcl_edit::structure::Body;
-use simkit::note;
+use sim_common::note;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 

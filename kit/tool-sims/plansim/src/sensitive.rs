@@ -7,7 +7,7 @@
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 use hcl_edit::structure::Body;
 use hcl_edit::template::{Element, Template};
-use simkit::yaml::among;
+use sim_common::yaml::among;
 
 use crate::config::Module;
 use crate::error::{Result, fail};

@@ -1,7 +1,7 @@
 //! The settings in a `terraform` block, and its version constraints.
 
 use hcl_edit::structure::{Attribute, Body};
-use simkit::note;
+use sim_common::note;
 
 use crate::config::only;
 use crate::error::{Result, fail};

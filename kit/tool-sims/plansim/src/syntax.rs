@@ -5,7 +5,7 @@ use crate::error::{Kind, Result};
 use hcl_edit::parser::parse_body;
 use hcl_edit::structure::Body;
 use learner_files::{Place, line_at};
-use simkit::note;
+use sim_common::note;
 use std::collections::BTreeSet;
 
 /// The file that a body was parsed from.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use simkit::{limitation, yaml};
+use sim_common::{limitation, yaml};
 
 /// An error in a metrics page, a query or a rule file.
 #[derive(Clone, Debug, PartialEq, Eq)]

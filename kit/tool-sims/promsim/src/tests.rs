@@ -238,7 +238,7 @@ fn an_empty_result_is_explained() {
 
 #[test]
 fn results_agree_with_prometheus() {
-    use simkit::yaml::{self, Dialect, Value};
+    use sim_common::yaml::{self, Dialect, Value};
     let file: Value = yaml::parse(include_str!("query/cases.yml"), Dialect::Merging).unwrap();
     let items = |value: &Value| value.as_array().unwrap().clone();
     let text = |value: &Value| value.as_str().unwrap().to_string();

@@ -1,7 +1,7 @@
 //! Parses command-line options and operands. Lists of option names are space-separated strings,
 //! such as `"-r --release"`.
 
-use simkit::note;
+use sim_common::note;
 
 use crate::{Result, among, unsupported};
 

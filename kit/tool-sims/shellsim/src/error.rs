@@ -20,6 +20,6 @@ pub fn failed<T>(why: impl Into<String>) -> Result<T> {
 
 /// Returns [`Error::Unsupported`], with a sentence that says how to `rewrite` the script.
 pub fn unsupported<T>(what: impl AsRef<str>, rewrite: &str) -> Result<T> {
-    let message = simkit::limitation::message(what.as_ref(), rewrite);
+    let message = sim_common::limitation::message(what.as_ref(), rewrite);
     Err(Error::Unsupported(message))
 }

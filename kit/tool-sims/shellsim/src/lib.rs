@@ -31,7 +31,7 @@ pub use args::Args;
 pub use error::{Error, Result, failed, unsupported};
 pub use host::{Call, Entry, Host};
 pub use shell::{Outcome, Shell, State};
-pub use simkit::yaml::among;
+pub use sim_common::yaml::among;
 
 /// Variable values, keyed by name.
 pub type Vars = std::collections::BTreeMap<String, String>;

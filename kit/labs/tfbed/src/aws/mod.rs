@@ -5,7 +5,7 @@ mod http;
 mod xml;
 
 use serde_json::json;
-use toolbed::Tool;
+use tool_runner::Tool;
 
 pub use account::{Account, Kind, Object};
 use xml::Element;
@@ -23,7 +23,7 @@ impl Aws {
     /// Deletes everything in the account, and returns it.
     pub fn empty() -> Self {
         let aws = Self {
-            url: toolbed::variable("BACKLINGS_AWS_URL"),
+            url: tool_runner::variable("BACKLINGS_AWS_URL"),
         };
 
         // Moto takes seconds to load a service, so a request from a canceled run may still be waiting for

@@ -2,7 +2,7 @@
 //! learner's own module.
 
 use shellsim::among;
-use simkit::note;
+use sim_common::note;
 
 use super::packages::{self, C_HEADERS};
 use crate::base_images::{GO_VERSION, LIBC, minor_version};

@@ -1,7 +1,7 @@
 //! Locates an executable and checks its permissions and shared libraries.
 
 use shellsim::among;
-use simkit::limitation;
+use sim_common::limitation;
 
 use super::packages::Distribution::{Alpine, Debian};
 use super::{BASIC, OPTIONAL, packages};

@@ -16,7 +16,7 @@ pub(crate) mod users;
 
 pub(crate) use shellsim::Args;
 use shellsim::{among, utilities};
-use simkit::note;
+use sim_common::note;
 
 use crate::error::{Result, refused, unsupported};
 use crate::shell::Shell;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use shellsim::among;
-use simkit::note;
+use sim_common::note;
 
 use super::Args;
 use super::options::Syntax;

@@ -1,7 +1,7 @@
 //! A service's health check and the schedule on which Docker runs it.
 
-use simkit::note;
-use simkit::yaml::{self, Node};
+use sim_common::note;
+use sim_common::yaml::{self, Node};
 
 use super::schema::{self, is_true};
 use crate::error::{Result, refused};

@@ -1,7 +1,7 @@
 //! Turns a Compose file into one validated value, with variables and `extends` resolved.
 
 use serde_json::Map;
-use simkit::yaml::{self, Dialect, Node, Value, among};
+use sim_common::yaml::{self, Dialect, Node, Value, among};
 
 use super::schema;
 use crate::error::{Error, Result, refused, unsupported};

@@ -17,7 +17,7 @@ mod secrets;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use simkit::yaml::{self, Node, Value};
+use sim_common::yaml::{self, Node, Value};
 
 pub use postgres::{Phase, Postgres};
 

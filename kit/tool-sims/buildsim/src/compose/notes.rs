@@ -1,7 +1,7 @@
 //! Notes about the settings that are valid, but that the simulation doesn't use.
 
-use simkit::note;
-use simkit::yaml::{Node, among};
+use sim_common::note;
+use sim_common::yaml::{Node, among};
 
 use super::Service;
 use crate::error::Result;

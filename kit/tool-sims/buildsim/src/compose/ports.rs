@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use simkit::yaml::{Node, among};
+use sim_common::yaml::{Node, among};
 
 use super::Port;
 use crate::error::{Result, refused};

@@ -1,6 +1,6 @@
 //! A model of the official PostgreSQL image, up to version 17.
 
-use simkit::yaml::{self, among};
+use sim_common::yaml::{self, among};
 
 use super::health::Check;
 use super::schema::is_true;

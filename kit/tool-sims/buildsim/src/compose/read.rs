@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use simkit::yaml::{self, Node, Value};
+use sim_common::yaml::{self, Node, Value};
 
 use super::load::{as_mapping, declared};
 use super::schema::{self, is_name, is_true};

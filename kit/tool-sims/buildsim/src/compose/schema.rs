@@ -1,7 +1,7 @@
 //! Validates the keys of a Compose file and the types of their values, following the Compose
 //! Specification.
 
-use simkit::yaml::{self, Node, Value, among};
+use sim_common::yaml::{self, Node, Value, among};
 
 use crate::error::{Result, refused};
 use crate::image_config;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use simkit::yaml::{self, Node};
+use sim_common::yaml::{self, Node};
 
 use super::load::declared;
 use crate::error::{Result, refused};

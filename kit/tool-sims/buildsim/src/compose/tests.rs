@@ -1,4 +1,4 @@
-use simkit::note;
+use sim_common::note;
 
 use super::{Phase, Postgres, Project, Storage};
 use crate::Error;

@@ -11,7 +11,7 @@ pub(crate) mod rust;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use crate::builder::Builder;
 use crate::context::Context;

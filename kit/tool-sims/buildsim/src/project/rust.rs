@@ -1,6 +1,6 @@
 //! Checks that cargo gets everything that a learner's package refers to.
 
-use simkit::note;
+use sim_common::note;
 
 use super::Project;
 use crate::base_images::{RUST_VERSION, minor_version};

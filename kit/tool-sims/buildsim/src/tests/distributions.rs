@@ -1,6 +1,6 @@
 //! Tests what depends on the base image: its tags, packages, user commands and files.
 
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use super::{assert_rejected, build};
 use crate::{Build, Error};

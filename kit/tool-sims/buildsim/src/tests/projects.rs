@@ -255,6 +255,6 @@ fn what_the_simulator_cannot_judge_passes_with_a_note() {
         let dockerfile = PYTHON.0.replace(from, to);
         let result = check_project(&dockerfile, &context(PYTHON, ""), &Container::default(), "");
         assert_eq!(result, Ok(()));
-        assert!(simkit::note::was_shown(note), "{note}");
+        assert!(sim_common::note::was_shown(note), "{note}");
     }
 }

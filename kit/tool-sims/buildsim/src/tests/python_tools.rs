@@ -1,6 +1,6 @@
 //! Tests uv, pip, Gunicorn and health checks that are written in Python.
 
-use simkit::limitation;
+use sim_common::limitation;
 
 use super::assert_rejected;
 use super::languages::run;

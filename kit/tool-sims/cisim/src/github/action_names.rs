@@ -1,7 +1,7 @@
 //! Checks the name and the version in a step's `uses`.
 
-use simkit::yaml::among;
-use simkit::{note, spelling};
+use sim_common::yaml::among;
+use sim_common::{note, spelling};
 
 use crate::error::{Result, invalid};
 

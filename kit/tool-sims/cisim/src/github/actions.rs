@@ -9,9 +9,9 @@ use crate::shell::Runner;
 use crate::skipped::{is_unknown, names_checked_command, skip};
 use crate::{Cache, Project};
 use serde_json::{Value, json};
-use simkit::limitation::unmodeled;
-use simkit::note;
-use simkit::yaml::{self, among, entries, list, text, texts};
+use sim_common::limitation::unmodeled;
+use sim_common::note;
+use sim_common::yaml::{self, among, entries, list, text, texts};
 
 const SETUP: &str = "taiki-e/install-action docker/login-action docker/setup-buildx-action";
 

@@ -5,9 +5,9 @@ use crate::commands::relative;
 use crate::lexer::selected;
 use crate::shell::Runner;
 use serde_json::Value;
-use simkit::limitation::unmodeled;
-use simkit::note;
-use simkit::yaml::text;
+use sim_common::limitation::unmodeled;
+use sim_common::note;
+use sim_common::yaml::text;
 
 /// Maps each artifact's name to the job that uploaded it and its files.
 pub(super) type Artifacts = std::collections::BTreeMap<String, (String, Texts)>;

@@ -3,7 +3,7 @@
 use super::trigger::activity;
 use crate::{Event, Simulation};
 use serde_json::{Value, json};
-use simkit::yaml::{entries, text};
+use sim_common::yaml::{entries, text};
 
 /// Builds the contexts that are available everywhere in a workflow.
 pub(super) fn global(file: &str, workflow: &Value, trigger: &str, scenario: &Simulation) -> Value {

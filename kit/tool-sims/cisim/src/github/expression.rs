@@ -5,7 +5,7 @@ use crate::Simulation;
 use crate::error::{Result, invalid, unsupported};
 use crate::lexer::{between, binary, split};
 use serde_json::Value;
-use simkit::yaml::{among, entries, text};
+use sim_common::yaml::{among, entries, text};
 
 pub(super) const STATUS_FUNCTIONS: &str = "success failure always cancelled";
 
@@ -238,7 +238,7 @@ impl<'a> Scope<'a> {
                 .into(),
             ("join", [items, separator @ ..]) if separator.len() < 2 => {
                 let separator = separator.first().map_or(",".into(), text);
-                simkit::yaml::texts(items).join(&separator).into()
+                sim_common::yaml::texts(items).join(&separator).into()
             }
             ("case", [pairs @ .., default]) if !pairs.is_empty() && pairs.len() % 2 == 0 => {
                 let chosen = pairs.chunks(2).find(|pair| truthy(&pair[0]));

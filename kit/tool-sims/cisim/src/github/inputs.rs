@@ -1,8 +1,8 @@
 //! Checks the inputs of the simulated actions. GitHub only warns about an unknown one.
 
 use serde_json::Value;
-use simkit::yaml::{among, entries, text};
-use simkit::{note, spelling};
+use sim_common::yaml::{among, entries, text};
+use sim_common::{note, spelling};
 
 use crate::error::{Result, invalid};
 use crate::tools::truncated_version;

@@ -12,8 +12,8 @@ use crate::shell::{Outcome, Runner, Shell};
 use crate::skipped::note_ignored_keys;
 use crate::{Event, Group, Job, Status};
 use serde_json::{Value, json};
-use simkit::note;
-use simkit::yaml::{among, entries, list, or, short, text};
+use sim_common::note;
+use sim_common::yaml::{among, entries, list, or, short, text};
 
 /// The keys of jobs and steps that are validated, but have no effect on the simulation.
 const IGNORED_KEYS: &str = "services snapshot cache-mode timeout-minutes";

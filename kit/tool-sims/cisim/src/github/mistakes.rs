@@ -1,9 +1,9 @@
 //! Warnings about expressions that GitHub accepts, but that rarely mean what they seem to.
 
 use serde_json::Value;
-use simkit::limitation::unmodeled;
-use simkit::note;
-use simkit::yaml::among;
+use sim_common::limitation::unmodeled;
+use sim_common::note;
+use sim_common::yaml::among;
 
 use super::expression::{Scope, descend};
 use crate::Event;

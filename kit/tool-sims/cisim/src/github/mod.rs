@@ -20,8 +20,8 @@ use crate::graph::{self, Graph};
 use crate::{Event, Job, Project, Run, Scenario, Simulation, Status};
 use expression::Scope;
 use serde_json::{Value, json};
-use simkit::note;
-use simkit::yaml::{self, entries, text, texts};
+use sim_common::note;
+use sim_common::yaml::{self, entries, text, texts};
 
 pub(crate) use actions::is_cache_action;
 

@@ -2,7 +2,7 @@
 
 use crate::error::{Result, invalid, unsupported};
 use serde_json::Value;
-use simkit::yaml::{among, short, texts};
+use sim_common::yaml::{among, short, texts};
 
 /// Returns the value of `runner.os`.
 pub(super) fn operating_system(runs_on: &Value) -> Result<&'static str> {

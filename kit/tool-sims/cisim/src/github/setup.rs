@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 use shellsim::path;
-use simkit::note;
-use simkit::yaml::{among, text};
+use sim_common::note;
+use sim_common::yaml::{among, text};
 
 use super::action_names::major;
 use crate::Cache;

@@ -1,8 +1,8 @@
 //! What a step passes on through its environment files and workflow commands.
 
 use serde_json::{Value, json};
-use simkit::limitation::unmodeled;
-use simkit::note;
+use sim_common::limitation::unmodeled;
+use sim_common::note;
 
 use crate::shell::Runner;
 use crate::skipped::is_unknown;

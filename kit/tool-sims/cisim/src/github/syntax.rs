@@ -7,8 +7,8 @@ use crate::{Simulation, schema};
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-use simkit::note;
-use simkit::yaml::{Node, among, entries, list, text, texts};
+use sim_common::note;
+use sim_common::yaml::{Node, among, entries, list, text, texts};
 
 const SCHEMA: &str = include_str!("schema.txt");
 

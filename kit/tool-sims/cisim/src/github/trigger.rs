@@ -3,7 +3,7 @@
 use crate::error::{Result, invalid};
 use crate::{Event, Simulation};
 use serde_json::Value;
-use simkit::yaml::{entries, texts};
+use sim_common::yaml::{entries, texts};
 
 /// Returns the triggers in `on` that match the event.
 pub(super) fn fired(on: &Value, scenario: &Simulation) -> Result<Vec<&'static str>> {

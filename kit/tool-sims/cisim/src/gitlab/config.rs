@@ -4,8 +4,8 @@ use super::syntax;
 use crate::Texts;
 use crate::error::{Result, invalid, unsupported};
 use serde_json::{Value, json};
-use simkit::note;
-use simkit::yaml::{self, Node, among, entries, list, or, text, texts};
+use sim_common::note;
+use sim_common::yaml::{self, Node, among, entries, list, or, text, texts};
 
 const GLOBAL: &str =
     "include stages variables workflow default image services cache before_script after_script";

@@ -1,6 +1,6 @@
 //! Parses a `dotenv` report, which passes variables to later jobs.
 
-use simkit::limitation::unmodeled;
+use sim_common::limitation::unmodeled;
 
 use crate::Texts;
 use crate::skipped::is_unknown;

@@ -8,8 +8,8 @@ use crate::error::{Result, invalid, unsupported};
 use crate::shell::{Runner, Shell};
 use crate::{Cache, Group, Job, Project, Status, Texts, tools};
 use serde_json::Value;
-use simkit::note;
-use simkit::yaml::{among, list, or, short, text, texts};
+use sim_common::note;
+use sim_common::yaml::{among, list, or, short, text, texts};
 
 /// The artifacts that a job passes to later jobs.
 #[derive(Default)]

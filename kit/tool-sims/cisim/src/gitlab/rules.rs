@@ -4,7 +4,7 @@ use crate::error::{Error, Result, invalid, unsupported};
 use crate::lexer::{between, binary, name, selected};
 use crate::{Project, Texts};
 use serde_json::Value;
-use simkit::yaml::{list, short, text, texts};
+use sim_common::yaml::{list, short, text, texts};
 
 /// Returns the first matching rule, unless that rule has `when: never`.
 pub(super) fn choose<'a>(

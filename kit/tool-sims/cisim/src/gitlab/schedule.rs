@@ -8,7 +8,7 @@ use crate::graph::{self, Graph};
 use crate::shell::Runner;
 use crate::{Job, Simulation, Status, Texts};
 use serde_json::{Value, json};
-use simkit::yaml::{list, short, text, texts};
+use sim_common::yaml::{list, short, text, texts};
 
 pub(super) fn play(specs: &[Spec], scenario: &Simulation) -> Result<Vec<Job>> {
     let graph = specs

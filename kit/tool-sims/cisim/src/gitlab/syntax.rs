@@ -6,7 +6,7 @@ use crate::error::{Result, invalid, unsupported};
 use crate::schema;
 use crate::skipped::note_ignored_keys;
 use serde_json::Value;
-use simkit::yaml::{Node, entries, list, or, short, text, texts};
+use sim_common::yaml::{Node, entries, list, or, short, text, texts};
 
 const SCHEMA: &str = include_str!("schema.txt");
 

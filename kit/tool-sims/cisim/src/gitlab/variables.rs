@@ -4,8 +4,8 @@ use crate::error::{Result, unsupported};
 use crate::lexer::name;
 use crate::{Event, Simulation, Texts};
 use serde_json::Value;
-use simkit::note;
-use simkit::yaml::{entries, short, text};
+use sim_common::note;
+use sim_common::yaml::{entries, short, text};
 
 /// Prefixes of the variables that are only set in some pipelines.
 const SOMETIMES: &str = "CI_COMMIT_BRANCH CI_COMMIT_TAG CI_OPEN_MERGE_REQUESTS CI_MERGE_REQUEST_ \

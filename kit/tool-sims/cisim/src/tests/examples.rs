@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use simkit::limitation;
+use sim_common::limitation;
 
 use super::MAIN;
 use crate::{Event, Project, Run, Scenario, github, gitlab};

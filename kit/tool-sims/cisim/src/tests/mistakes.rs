@@ -1,6 +1,6 @@
 //! Checks that common mistakes are caught, and that the message names the cause.
 
-use simkit::note;
+use sim_common::note;
 
 use super::{MAIN, failure_reason, hub, lab};
 use crate::{Error, Run};

@@ -2,7 +2,7 @@
 
 use std::thread;
 
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use super::MAIN;
 use crate::Project::{self, Go, Python, Rust};

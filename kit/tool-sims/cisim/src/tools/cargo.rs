@@ -2,8 +2,8 @@
 
 use shellsim::cargo::Invocation;
 use shellsim::{Call, Result, among, failed};
-use simkit::limitation::unmodeled;
-use simkit::{note, spelling};
+use sim_common::limitation::unmodeled;
+use sim_common::{note, spelling};
 
 use super::note_test_filter;
 use crate::Project;

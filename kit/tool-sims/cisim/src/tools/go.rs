@@ -1,7 +1,7 @@
 //! Simulates the `go` command, the formatters and gotestsum.
 
 use shellsim::{Args, Call, Host, Result, among, failed, path};
-use simkit::limitation::unmodeled;
+use sim_common::limitation::unmodeled;
 
 use super::{absolute, note_test_filter};
 use crate::Texts;

@@ -10,7 +10,7 @@ pub(crate) mod uv;
 pub(crate) mod venv;
 
 use shellsim::{among, path};
-use simkit::note;
+use sim_common::note;
 
 use crate::Texts;
 

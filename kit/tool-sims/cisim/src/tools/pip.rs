@@ -1,8 +1,8 @@
 //! Simulates the installation of Python packages, by pip or by uv's pip interface.
 
 use shellsim::{Args, Call, Result, among, failed, path};
-use simkit::limitation::unmodeled;
-use simkit::spelling;
+use sim_common::limitation::unmodeled;
+use sim_common::spelling;
 
 use super::absolute;
 use super::venv::Environment;

@@ -1,8 +1,8 @@
 //! Simulates Python, and the programs that check the project: pytest, coverage.py and Ruff.
 
 use shellsim::{Args, Call, Result, among, failed, path, unsupported};
-use simkit::limitation::unmodeled;
-use simkit::note;
+use sim_common::limitation::unmodeled;
+use sim_common::note;
 
 use super::pip::{self, REQUIREMENTS};
 use super::venv::{self, Environment};

@@ -1,7 +1,7 @@
 //! Simulates uv.
 
 use shellsim::{Args, Call, Host, Result, among, failed, path};
-use simkit::note;
+use sim_common::note;
 
 use super::absolute;
 use super::pip::{self, REQUIREMENTS};

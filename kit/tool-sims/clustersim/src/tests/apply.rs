@@ -1,4 +1,4 @@
-use simkit::limitation::pending;
+use sim_common::limitation::pending;
 
 use super::{SAMPLE, changed};
 use crate::field::Field;

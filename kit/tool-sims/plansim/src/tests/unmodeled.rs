@@ -1,6 +1,6 @@
 //! Other ways to build the same thing, and the values that the simulator can't know.
 
-use simkit::limitation::pending;
+use sim_common::limitation::pending;
 
 use super::plan;
 use crate::balancer;

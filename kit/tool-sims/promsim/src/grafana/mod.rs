@@ -5,8 +5,8 @@ mod tests;
 mod variables;
 
 use serde_json::Value;
-use simkit::yaml::{among, list};
-use simkit::{limitation, note};
+use sim_common::yaml::{among, list};
+use sim_common::{limitation, note};
 
 use crate::error::{Result, invalid, unsupported};
 pub use variables::Variables;

@@ -1,5 +1,5 @@
 use serde_json::{Value, json};
-use simkit::limitation::pending;
+use sim_common::limitation::pending;
 
 use super::{Variables, check_panel_type, check_shows_metrics, panels, visible_queries};
 use crate::Error;

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 use serde_json::Value;
-use simkit::yaml::{list, text, texts};
+use sim_common::yaml::{list, text, texts};
 
 use crate::error::{Result, invalid, unsupported};
 

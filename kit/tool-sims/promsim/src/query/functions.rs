@@ -1,6 +1,6 @@
 //! Function calls: type checking and evaluation.
 
-use simkit::yaml::among;
+use sim_common::yaml::among;
 
 use super::scope::Scope;
 use super::window::{self, Window};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use simkit::note;
-use simkit::yaml::{self, Dialect, Node};
+use sim_common::note;
+use sim_common::yaml::{self, Dialect, Node};
 
 use super::{Group, Rule, template_syntax};
 use crate::error::{Error, Result, invalid, unsupported};

@@ -1,7 +1,7 @@
 //! The files that packages install.
 
 use shellsim::among;
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use super::names::Distribution::Alpine;
 use super::names::without_version;

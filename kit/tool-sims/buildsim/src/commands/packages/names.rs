@@ -1,7 +1,7 @@
 //! The names that Debian and Alpine give their packages.
 
 use shellsim::among;
-use simkit::spelling;
+use sim_common::spelling;
 
 use crate::commands::loader::MUSL_LOADER;
 use crate::error::{Result, refused};

@@ -2,7 +2,7 @@
 //! configuration file, in that order.
 
 use shellsim::among;
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use super::environment::Environment;
 use super::expression::Scope;

@@ -1,7 +1,7 @@
 //! Simulates `pip install` and `pip wheel`.
 
 use shellsim::among;
-use simkit::{limitation, note};
+use sim_common::{limitation, note};
 
 use super::environment::{Environment, Package, SYSTEM, module, script, user_base};
 use super::uv;

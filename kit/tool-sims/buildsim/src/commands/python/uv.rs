@@ -1,7 +1,7 @@
 //! Simulates uv's pip interface, with the image's own Python. The project has no pyproject.toml.
 
 use shellsim::among;
-use simkit::limitation;
+use sim_common::limitation;
 
 use super::environment::{Environment, SYSTEM};
 use super::pip;

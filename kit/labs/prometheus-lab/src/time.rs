@@ -1,0 +1,137 @@
+//! Prometheus's durations, and how the tests shorten them.
+
+use std::time::Duration;
+
+use serde_json::Value;
+
+/// A duration, or the time since a [`History`](crate::History) began.
+pub type Seconds = u64;
+
+/// One minute.
+pub const MINUTE: Seconds = 60;
+/// One hour.
+pub const HOUR: Seconds = 60 * MINUTE;
+
+/// How many times faster time passes in the tests.
+pub(crate) const SPEEDUP: u32 = 150;
+const SHORTEST: Duration = Duration::from_millis(100);
+/// The tests only wait for states, so a longer wait wouldn't prove anything more.
+const LONGEST: Duration = Duration::from_secs(1);
+
+/// The units in milliseconds.
+const UNITS: [(&str, u64); 7] = [
+    ("ms", 1),
+    ("s", 1000),
+    ("m", 1000 * MINUTE),
+    ("h", 1000 * HOUR),
+    ("d", 1000 * HOUR * 24),
+    ("w", 1000 * HOUR * 24 * 7),
+    ("y", 1000 * HOUR * 24 * 365),
+];
+
+/// Whether a server keeps the learner's durations.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Speed {
+    Real,
+    Fast,
+}
+
+/// Formats a duration as Prometheus does, such as `1m30s`.
+pub fn format_duration(seconds: Seconds) -> String {
+    let parts = [
+        (seconds / HOUR, "h"),
+        (seconds % HOUR / MINUTE, "m"),
+        (seconds % MINUTE, "s"),
+    ];
+    let used = parts.iter().filter(|(count, _)| *count > 0);
+    let text: String = used.map(|(count, unit)| format!("{count}{unit}")).collect();
+    if text.is_empty() { "0s".into() } else { text }
+}
+
+/// Parses a duration such as `1m30s`.
+pub(crate) fn parse(mut text: &str) -> Option<Duration> {
+    let mut millis: u64 = 0;
+    loop {
+        let digits = text.find(|it: char| !it.is_ascii_digit())?;
+        let (count, rest) = text.split_at(digits);
+        let (unit, length) = UNITS.iter().find(|(unit, _)| rest.starts_with(unit))?;
+        millis = millis.checked_add(count.parse::<u64>().ok()?.checked_mul(*length)?)?;
+
+        text = &rest[unit.len()..];
+        if text.is_empty() {
+            return Some(Duration::from_millis(millis));
+        }
+    }
+}
+
+/// Reads a setting, unless it's missing.
+pub(crate) fn setting(value: &Value) -> Option<Seconds> {
+    match sim_common::yaml::text(value).as_str() {
+        "0" => Some(0),
+        text => parse(text).map(|duration| duration.as_secs()),
+    }
+}
+
+/// Returns the duration that the tests use in place of `seconds`.
+pub(crate) fn shortened(seconds: Seconds) -> String {
+    let duration = (Duration::from_secs(seconds) / SPEEDUP).clamp(SHORTEST, LONGEST);
+    format!("{}ms", duration.as_millis())
+}
+
+/// Shortens those of `keys` that `section` has.
+pub(crate) fn shorten_settings(section: &mut Value, keys: &[&str]) {
+    for key in keys {
+        if let Some(seconds) = setting(&section[key]) {
+            section[key] = shortened(seconds).into();
+        }
+    }
+}
+
+/// Shortens the offsets and the subquery steps in PromQL, because each has to pass before the query
+/// has a result. Ranges are left alone, so that they still have samples after a few slow scrapes.
+pub(crate) fn shorten_query(query: &str) -> String {
+    let mut result = String::new();
+    let mut is_in_brackets = false;
+
+    for token in query.split_inclusive(|it: char| !it.is_alphanumeric()) {
+        let word = token.trim_end_matches(|it: char| !it.is_alphanumeric());
+        let before = result.trim_end();
+        let is_delay = before.ends_with("offset") || is_in_brackets && before.ends_with(':');
+        match parse(word) {
+            Some(duration) if is_delay => result += &shortened(duration.as_secs()),
+            _ => result += word,
+        }
+
+        let separator = &token[word.len()..];
+        result += separator;
+        if separator == "[" || separator == "]" {
+            is_in_brackets = separator == "[";
+        }
+    }
+    result
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn durations_are_read_and_written_as_in_prometheus() {
+        for (text, seconds) in [("0s", 0), ("1m30s", 90), ("24h", 24 * HOUR)] {
+            assert_eq!(setting(&text.into()), Some(seconds));
+            assert_eq!(format_duration(seconds), text);
+        }
+        assert_eq!(parse("1d500ms"), Some(Duration::from_millis(86_400_500)));
+        for invalid in ["", "5", "m", "5xx", "99999999999999999y"] {
+            assert_eq!(parse(invalid), None, "{invalid}");
+        }
+    }
+
+    #[test]
+    fn only_the_delays_in_a_query_are_shortened() {
+        assert_eq!(
+            shorten_query("max_over_time(job:up:5m[2m:30s]) - rate(x[5m] offset 1m)"),
+            "max_over_time(job:up:5m[2m:200ms]) - rate(x[5m] offset 400ms)"
+        );
+    }
+}
