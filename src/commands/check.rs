@@ -7,11 +7,13 @@ use backlings_base::supervise::cores;
 use backlings_base::sync::lock;
 use backlings_base::text::{count, first_few};
 use backlings_course::{Exercise, no_match};
-use backlings_judge::{JudgeStep, Rechecked, unavailable};
+use backlings_judge::{JudgeStep, unavailable};
 use backlings_study::labs::SkippedLabs;
+use backlings_study::note::Audience;
 use backlings_ui::status_line::StepLine;
-use backlings_ui::{Mark, Style, Tone, note, output, verdict};
-use backlings_workspace::judging::{self, CheckSelection};
+use backlings_ui::verdict::{self, View};
+use backlings_ui::{Mark, Style, Tone, output};
+use backlings_workspace::judging::{self, CheckSelection, Checked};
 use backlings_workspace::{Context, planning};
 use serde::Serialize;
 
@@ -70,13 +72,12 @@ fn judge(
     context: &mut Context,
     exercises: &[Exercise],
     options: &Options,
-) -> anyhow::Result<Vec<Rechecked>> {
+) -> anyhow::Result<Vec<Checked>> {
     let format = options.format.format;
     let workers = options.jobs.map_or_else(cores, usize::from);
     let bar = progress_bar(exercises.len(), format);
     let status_line = Mutex::new(StepLine::stderr().announcing_builds(format == Format::Text));
 
-    let render_note = |it: &_| note::render(it, format.audience());
     let on_step = |step| {
         if matches!(step, JudgeStep::Dependencies { .. }) {
             lock(&status_line).announce(&step);
@@ -92,7 +93,6 @@ fn judge(
         exercises,
         options.force,
         workers,
-        &render_note,
         &on_step,
         &on_done,
     );
@@ -108,15 +108,15 @@ fn is_usage_error(context: &Context, filters: &[String]) -> anyhow::Result<bool>
     Ok(!others.is_empty() && planning::select(context, &others)?.is_empty())
 }
 
-fn exit_of(checked: &Rechecked) -> Exit {
+fn exit_of(checked: &Checked) -> Exit {
     match checked {
-        Rechecked::Unchanged(_) => Exit::Passed,
-        Rechecked::Judged { verdict, .. } => verdict_exit(verdict),
-        Rechecked::Unreadable(_) | Rechecked::Broken(_) => Exit::Environment,
+        Checked::Unchanged(_) => Exit::Passed,
+        Checked::Judged(judged) => verdict_exit(&judged.verdict),
+        Checked::Error(_) => Exit::Environment,
     }
 }
 
-fn print_json(selection: &CheckSelection, results: &[Rechecked]) -> anyhow::Result<()> {
+fn print_json(selection: &CheckSelection, results: &[Checked]) -> anyhow::Result<()> {
     #[derive(Serialize)]
     struct Check<'a> {
         results: Vec<VerdictJson>,
@@ -131,14 +131,13 @@ fn print_json(selection: &CheckSelection, results: &[Rechecked]) -> anyhow::Resu
         .iter()
         .zip(results)
         .map(|(exercise, checked)| match checked {
-            Rechecked::Unchanged(tests) => VerdictJson::unchanged(&exercise.name, *tests),
-            Rechecked::Judged { verdict, .. } => {
-                VerdictJson::new(verdict, verdict::summary(verdict))
-            }
-            Rechecked::Unreadable(error) => {
-                VerdictJson::environment_error(&exercise.name, error.to_string())
-            }
-            Rechecked::Broken(error) => {
+            Checked::Unchanged(tests) => VerdictJson::unchanged(&exercise.name, *tests),
+            Checked::Judged(judged) => VerdictJson::new(&View {
+                notes: &judged.notes,
+                audience: Audience::Script,
+                ..View::of(&judged.verdict)
+            }),
+            Checked::Error(error) => {
                 VerdictJson::environment_error(&exercise.name, error.to_string())
             }
         })
@@ -155,11 +154,7 @@ fn print_json(selection: &CheckSelection, results: &[Rechecked]) -> anyhow::Resu
     })
 }
 
-fn print(
-    context: &Context,
-    selection: &CheckSelection,
-    results: &[Rechecked],
-) -> anyhow::Result<()> {
+fn print(context: &Context, selection: &CheckSelection, results: &[Checked]) -> anyhow::Result<()> {
     let style = Style::stdout();
     let mut lines = Vec::new();
     let mut still_done = Vec::new();
@@ -201,16 +196,15 @@ fn still_done_note(names: &[String]) -> Option<String> {
 }
 
 /// Returns `None` if the exercise passes.
-fn describe_failure(exercise: &Exercise, checked: &Rechecked) -> Option<String> {
+fn describe_failure(exercise: &Exercise, checked: &Checked) -> Option<String> {
     match checked {
-        Rechecked::Unchanged(_) => None,
-        Rechecked::Judged { verdict, .. } if verdict.passed() => None,
-        Rechecked::Judged { verdict, .. } => match unavailable(exercise) {
+        Checked::Unchanged(_) => None,
+        Checked::Judged(judged) if judged.verdict.passed() => None,
+        Checked::Judged(judged) => match unavailable(exercise) {
             Some(error) => Some(format!("{}. {}", error.what, error.help)),
-            None => Some(verdict::summary(verdict)),
+            None => Some(verdict::summary(&judged.verdict)),
         },
-        Rechecked::Unreadable(error) => Some(error.to_string()),
-        Rechecked::Broken(error) => Some(error.to_string()),
+        Checked::Error(error) => Some(error.to_string()),
     }
 }
 

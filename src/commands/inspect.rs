@@ -15,7 +15,7 @@ use backlings_ops::evidence::{
 use backlings_ui::dashboard::{self, html, traces, waterfall};
 use backlings_ui::response::Replay;
 use backlings_ui::status_line::StepLine;
-use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::verdict::{self, View, Viewport};
 use backlings_ui::{Style, invocation, output};
 use backlings_workspace::{Context, incidents};
 use serde_json::{Value, json};
@@ -212,11 +212,13 @@ fn replay_arguments(exercise: &Exercise, options: &Options) -> String {
 
 /// Prints why the code couldn't be compiled, in the same way as `run`.
 fn build_failure(failure: &Verdict, options: &Options) -> anyhow::Result<Exit> {
-    let render = |style| verdict::lines(failure, Viewport::UNBOUNDED, &style).join("\n");
+    let explained = failure.clone().into();
+    let view = View::of(&explained);
+    let render = |style| verdict::lines(&view, Viewport::UNBOUNDED, &style).join("\n");
     match options.format {
         ReportFormat::Text if !options.logs => output::text(&render(Style::stdout()))?,
         ReportFormat::Json if !options.logs => {
-            output::json(&VerdictJson::new(failure, verdict::summary(failure)))?;
+            output::json(&VerdictJson::new(&view))?;
         }
         // Logs and HTML go to a pipe or a file, where the learner wouldn't see the error.
         _ => writeln!(std::io::stderr(), "{}", render(Style::stderr()))?,

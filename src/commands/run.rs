@@ -4,19 +4,18 @@ use anyhow::Context as _;
 use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::supervise::Cancel;
 use backlings_course::{Exercise, RealCheck};
-use backlings_diagnosis::judge_and_explain;
-use backlings_judge::{Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
+use backlings_diagnosis::{explain, explain_step};
+use backlings_judge::{Judge, Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
 use backlings_ops::real_tools::{Outcome, Report, Request};
 use backlings_progress::Progress;
 use backlings_study::note::Note;
 use backlings_study::passed_parts;
 use backlings_ui::status_line::StepLine;
-use backlings_ui::verdict::{self, Viewport};
-use backlings_ui::{Style, note, output, real_report};
-use backlings_workspace::feedback::Annotations;
+use backlings_ui::verdict::{self, View, ViewOptions, Viewport};
+use backlings_ui::{Style, output, real_report};
 use backlings_workspace::interviews::Mocks;
-use backlings_workspace::judging::{self, Occasion, Recorded};
-use backlings_workspace::{Context, WorkingCopy, answers, feedback, projects, setup};
+use backlings_workspace::judging::{self, Annotated, Recorded};
+use backlings_workspace::{Context, answers, projects, setup};
 use serde::Serialize;
 
 use super::shared::json::VerdictJson;
@@ -61,20 +60,30 @@ impl Options {
 /// The results of one run.
 struct Attempt {
     sources: Sources,
-    verdict: Verdict,
+    annotated: Annotated,
     recorded: Recorded,
+    view_options: ViewOptions,
     /// The result of `--real`.
     real: Option<Report>,
 }
 
 impl Attempt {
+    fn view(&self, format: Format) -> View<'_> {
+        View {
+            verdict: &self.annotated.verdict,
+            notes: &self.annotated.notes,
+            audience: format.audience(),
+            options: self.view_options.clone(),
+        }
+    }
+
     fn exit(&self) -> Exit {
         if self.recorded.is_lost {
             return Exit::Environment;
         }
 
         let real_outcome = self.real.as_ref().map(|real| &real.outcome);
-        match (verdict_exit(&self.verdict), real_outcome) {
+        match (verdict_exit(&self.annotated.verdict), real_outcome) {
             (_, Some(Outcome::Environment(_))) => Exit::Environment,
             (Exit::Passed, Some(Outcome::Failed | Outcome::Unsupported(_))) => Exit::NotPassed,
             (exit, _) => exit,
@@ -153,37 +162,40 @@ fn attempt(
     sources: Sources,
     options: &Options,
 ) -> anyhow::Result<Attempt> {
-    let format = options.format.format;
-    let version_note =
-        answers::version_note(context.working_copy(exercise), context.store.progress());
+    let judge = judge_for(context, exercise, options)?;
+    let cancel = Cancel::new();
+    let request = judge.request(&context.course, exercise, &sources, &cancel);
+    let verdict = run_tests(&request, options)?;
 
-    let mut verdict = judge(context, exercise, &sources, options)?;
-    let recorded = annotate_and_record(
-        context,
-        exercise,
-        &sources,
-        &mut verdict,
-        version_note,
-        options,
+    let audience = Some(options.format.format.audience());
+    let (mut annotated, recorded) = judging::conclude(
+        &context.workspace,
+        &request,
+        verdict,
+        audience,
+        &mut context.store,
     );
-    interview_help::screen_verdict(context, exercise, &mut verdict, format.audience())?;
+    drop(request);
+
+    let mut view_options = interview_help::view_options(context, exercise, &annotated.verdict)?;
+    let keeps_later_parts_secret = exercise.is_practical();
+    view_options.ignores_parts = options.all && !keeps_later_parts_secret;
 
     let mut real = None;
     if options.real
         && let Some(check) = &exercise.real
     {
+        annotated
+            .notes
+            .retain(|note| !matches!(note, Note::RealCheck { .. }));
         real = Some(check_real(context, exercise, check, &sources)?);
     }
 
-    // A verdict with parts shows only the current part's failures, so `--all` removes the division.
-    let keeps_later_parts_secret = exercise.is_practical();
-    if format == Format::Text && options.all && !keeps_later_parts_secret {
-        verdict.parts = backlings_course::Parts::default();
-    }
     Ok(Attempt {
         sources,
-        verdict,
+        annotated,
         recorded,
+        view_options,
         real,
     })
 }
@@ -251,12 +263,7 @@ fn check_real(
     Ok(report.unwrap_or_else(|_| super::exit_for_signal(SIGINT)))
 }
 
-fn judge(
-    context: &Context,
-    exercise: &Exercise,
-    sources: &Sources,
-    options: &Options,
-) -> anyhow::Result<Verdict> {
+fn judge_for(context: &Context, exercise: &Exercise, options: &Options) -> anyhow::Result<Judge> {
     let filter = options.test.clone().map(TestFilter::Contains);
     let mut plan = TestPlan::interactive(filter, options.shows_everything());
     plan.parts_passed_before = passed_parts(&context.store, exercise);
@@ -268,18 +275,24 @@ fn judge(
         plan.open_part =
             answers::current_part(context.working_copy(exercise), context.store.progress());
     }
-    let judge = context.judge()?.with_plan(plan).with_seed(options.seed);
+    Ok(context.judge()?.with_plan(plan).with_seed(options.seed))
+}
 
+fn run_tests(request: &backlings_judge::Request<'_>, options: &Options) -> anyhow::Result<Verdict> {
+    let exercise = request.exercise;
+    let is_text = options.format.format == Format::Text;
     let line = StepLine::stderr()
         .announcing_builds(is_text)
         .announcing_steps(is_text && exercise.edits_project());
-    let verdict = judge_and_explain(
-        &judge,
-        &context.course,
+    let verdict = request.judge.judge(
+        request.course,
         exercise,
-        sources,
+        request.sources,
         &Cancel::new(),
-        &mut |step| line.show(&step),
+        &mut |step| match explain_step(request, &step) {
+            Some(result) => line.show_finding(result),
+            None => line.show(&step),
+        },
     );
     line.clear();
     let verdict = verdict.context("the run was canceled")?;
@@ -289,76 +302,18 @@ fn judge(
         && matches!(verdict.kind, VerdictKind::NoTests { .. })
         && !verdict.expected.is_empty()
     {
-        verdict.notes.iter().for_each(output::note);
+        let verdict = explain(request, verdict);
+        for note in View::of(&verdict).note_texts() {
+            output::note(note);
+        }
         return Err(no_such_test(exercise, filter, &verdict.expected).into());
     }
     Ok(verdict)
 }
 
-/// Adds the notes for the learner to a verdict, and records it unless it is for a single seed.
-fn annotate_and_record(
-    context: &mut Context,
-    exercise: &Exercise,
-    sources: &Sources,
-    verdict: &mut Verdict,
-    version_note: Option<Note>,
-    options: &Options,
-) -> Recorded {
-    let Context {
-        workspace,
-        course,
-        store,
-        ..
-    } = context;
-    let working_copy = WorkingCopy::new(workspace, course, exercise);
-    let audience = options.format.format.audience();
-
-    // The judge has used the course's own tests, so this can wait until the options are known to be valid.
-    verdict
-        .notes
-        .extend(judging::restore_provided_files(working_copy, store));
-
-    let Annotations {
-        mut notes,
-        error_help,
-    } = feedback::annotate(working_copy, sources, verdict, audience);
-    if options.real {
-        notes.retain(|note| !matches!(note, Note::RealCheck { .. }));
-    }
-    verdict
-        .notes
-        .extend(note::render_all(&notes, error_help.as_ref(), audience));
-
-    let mut notes = Vec::from_iter(version_note);
-    if options.test.is_some() && verdict.passed() {
-        let exercise = exercise.name.clone();
-        notes.push(Note::Filtered { exercise });
-    }
-
-    let mut recorded = Recorded::default();
-    if let Some(seed) = options.seed {
-        notes.push(Note::Seeded(seed));
-    } else {
-        recorded = judging::record(working_copy, verdict, sources, Occasion::Attempt, store);
-        notes.extend(recorded.note.clone());
-    }
-    if verdict.passed() && recorded.is_stored {
-        notes.extend(judging::notes_after_pass(
-            working_copy,
-            store.progress(),
-            audience,
-        ));
-    }
-
-    let rendered = notes.iter().map(|it| note::render(it, audience));
-    verdict.notes.extend(rendered);
-    verdict.notes.extend_from_slice(&recorded.warnings);
-    recorded
-}
-
 fn print_json(attempt: &Attempt) -> anyhow::Result<()> {
     output::json(&RunJson {
-        verdict: VerdictJson::new(&attempt.verdict, verdict::summary(&attempt.verdict)),
+        verdict: VerdictJson::new(&attempt.view(Format::Json)),
         recorded: attempt.recorded.is_stored,
         real: attempt.real.as_ref().map(RealJson::new),
     })
@@ -371,7 +326,7 @@ fn print(
     progress_before: &Progress,
     options: &Options,
 ) -> anyhow::Result<()> {
-    let verdict = &attempt.verdict;
+    let view = &attempt.view(Format::Text);
     let real_report = attempt.real.as_ref();
     let style = Style::stdout();
     let viewport = if options.shows_everything() {
@@ -380,7 +335,7 @@ fn print(
         let width = output::columns();
         Viewport {
             width,
-            height: Some(verdict::scrolling_height(verdict, width, output::rows())),
+            height: Some(verdict::scrolling_height(view, width, output::rows())),
             more: "use --all to see everything",
         }
     };
@@ -389,14 +344,14 @@ fn print(
         context,
         exercise,
         &attempt.sources,
-        verdict,
+        view,
         viewport,
         &style,
     );
     lines.extend(backlings_report::verdict::advice(
         context,
         exercise,
-        verdict,
+        view,
         progress_before,
         &style,
     ));
@@ -407,7 +362,7 @@ fn print(
     }
 
     let passed_real_check = real_report.is_none_or(|report| report.outcome == Outcome::Passed);
-    if verdict.passed() && passed_real_check && attempt.recorded.is_stored {
+    if view.verdict.passed() && passed_real_check && attempt.recorded.is_stored {
         lines.extend(backlings_report::verdict::after_pass(
             context, exercise, &style,
         ));

@@ -8,9 +8,10 @@ use std::path::{Component, Path, PathBuf};
 use backlings_base::paths;
 use backlings_course::Exercise;
 use backlings_course::project::config::CONFIG;
-use backlings_judge::{Judge, MainRun, Verdict};
+use backlings_judge::Judge;
 use console::strip_ansi_codes;
 
+use crate::Explained;
 use crate::compiler_errors::errors;
 
 /// How runtimes report a denied file operation. Their errors for a socket differ, except in Rust, and
@@ -74,7 +75,7 @@ impl BlockedWrites {
     }
 
     /// Searches a verdict's first error or failure.
-    pub(crate) fn in_verdict(&self, verdict: &Verdict) -> Option<BlockedWrite> {
+    pub(crate) fn in_verdict(&self, verdict: &Explained) -> Option<BlockedWrite> {
         // Python runs a module's top-level code when it loads the file.
         let mut reported = Vec::from_iter(errors(verdict).next().map(|error| &error.rendered));
         let mut logs = vec![&verdict.output];
@@ -94,9 +95,9 @@ impl BlockedWrites {
     }
 
     /// Searches what the learner's `main` printed, and how it ended.
-    pub(crate) fn in_main(&self, run: &MainRun) -> Option<BlockedWrite> {
-        self.in_verdict(&run.ending)
-            .or_else(|| self.in_texts(vec![&run.output]))
+    pub(crate) fn in_main(&self, ending: &Explained, output: &String) -> Option<BlockedWrite> {
+        self.in_verdict(ending)
+            .or_else(|| self.in_texts(vec![output]))
     }
 
     fn in_texts(&self, texts: Vec<&String>) -> Option<BlockedWrite> {
@@ -169,7 +170,7 @@ fn from_first_path(field: &str) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
-    use backlings_judge::Failure;
+    use backlings_judge::{Failure, Verdict};
 
     use super::*;
 
@@ -230,7 +231,7 @@ mod tests {
                 }],
                 ..Verdict::default()
             };
-            let write = in_project().in_verdict(&verdict).unwrap();
+            let write = in_project().in_verdict(&verdict.into()).unwrap();
             assert_eq!(write.is_certain, is_certain, "{message}");
         }
     }

@@ -1,20 +1,14 @@
 //! Chooses the one piece of advice that a verdict gets. ARCHITECTURE.md states the order.
 
 use backlings_course::advice::{Rank, Remedy};
-use backlings_judge::{Certainty, KnownMistake, Verdict};
 
 use crate::blocked_writes::BlockedWrite;
-
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Advice {
-    Mistake(KnownMistake),
-    Remedy(String),
-}
+use crate::{Advice, Certainty, Explained, KnownMistake};
 
 /// Returns the best supported advice. `proven` is the remedy for a cause that is certain, `mistake` is
 /// the known mistake that the failures match, and `matching_rule` searches the course's advice.
 pub(crate) fn choose(
-    verdict: &Verdict,
+    verdict: &Explained,
     proven: Option<String>,
     blocked: Option<BlockedWrite>,
     mistake: Option<KnownMistake>,
@@ -51,7 +45,7 @@ pub(crate) fn choose(
     rule(Rank::Pattern)
 }
 
-fn has_service_crashed(verdict: &Verdict) -> bool {
+fn has_service_crashed(verdict: &Explained) -> bool {
     let trace = verdict.first_failure().and_then(|it| it.trace.as_ref());
     verdict.of_project && trace.is_some_and(|it| it.is_located_error())
 }
@@ -78,9 +72,10 @@ impl Advice {
 
 #[cfg(test)]
 mod tests {
-    use backlings_judge::{Failure, Frame, Trace, TraceKind, VerdictKind};
+    use backlings_judge::{Failure, Verdict, VerdictKind};
 
     use super::*;
+    use crate::{Frame, Trace, TraceKind};
 
     fn mistake(certainty: Certainty) -> KnownMistake {
         KnownMistake {
@@ -92,7 +87,7 @@ mod tests {
     }
 
     /// Returns the text of the advice, if rules of these `ranks` match.
-    fn chosen(verdict: &Verdict, certainty: Option<Certainty>, ranks: &[Rank]) -> Option<String> {
+    fn chosen(verdict: &Explained, certainty: Option<Certainty>, ranks: &[Rank]) -> Option<String> {
         let matching_rule = |rank| {
             ranks.contains(&rank).then(|| Remedy {
                 text: format!("{rank:?}"),
@@ -119,7 +114,7 @@ mod tests {
             (Some(Certainty::RuleOnly), &[Rank::Pattern], "mistake"),
             (None, &[Rank::Pattern], "Pattern"),
         ] {
-            let advice = chosen(&Verdict::default(), certainty, ranks);
+            let advice = chosen(&Verdict::default().into(), certainty, ranks);
             assert_eq!(advice.as_deref(), Some(expected), "{certainty:?} {ranks:?}");
         }
     }
@@ -129,7 +124,7 @@ mod tests {
         let proven = Some("Remove the print.".into());
         let likely = Some(mistake(Certainty::Likely));
 
-        let advice = choose(&Verdict::default(), proven, None, likely, |_| None);
+        let advice = choose(&Verdict::default().into(), proven, None, likely, |_| None);
         assert_eq!(advice, Some(Advice::Remedy("Remove the print.".into())));
     }
 
@@ -144,15 +139,13 @@ mod tests {
                 code: "parse()".into(),
             }),
         };
-        let verdict = Verdict {
+        let mut verdict = Explained::from(Verdict {
             kind: VerdictKind::TestsFailed,
             of_project: true,
-            failures: vec![Failure {
-                trace: Some(Box::new(trace)),
-                ..Failure::default()
-            }],
+            failures: vec![Failure::default()],
             ..Verdict::default()
-        };
+        });
+        verdict.failures[0].trace = Some(trace);
 
         let advice = chosen(&verdict, Some(Certainty::Possible), &[Rank::Possible]);
         assert_eq!(advice, None);

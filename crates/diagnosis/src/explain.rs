@@ -1,129 +1,115 @@
 //! The order in which a verdict is explained.
 
-use std::borrow::Cow;
-
-use backlings_base::supervise::{Cancel, Cancelled};
 use backlings_course::advice::Rank;
 use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{Course, Exercise};
-use backlings_judge::{
-    Failure, Judge, JudgeStep, KnownMistake, MainRun, Request, RuleReference, Sources, Verdict,
-    VerdictKind,
-};
+use backlings_judge::{Failure, JudgeStep, MainRun, Request, Verdict, VerdictKind, Wait};
 
 use crate::blocked_writes::{BlockedWrite, BlockedWrites};
-use crate::choice::{Advice, choose};
-use crate::compiler_errors::{BROKEN_TESTS, ErrorHelp, errors, further_help, relocate_errors};
+use crate::choice::choose;
+use crate::compiler_errors::{BROKEN_TESTS, further_help, relocate_errors};
 use crate::mistakes::{recognize_mistake, symptoms};
 use crate::project::Project;
 use crate::remedy::Advisor;
-use crate::{file_notes, learner_line, limits, traces};
+use crate::{
+    EarlyResult, Explained, ExplainedFailure, ExplainedMain, ExplainedWait, KnownMistake,
+    RuleReference, file_notes, learner_line, limits, traces,
+};
 
-/// Calls [`Judge::judge`], and [explains](explain) its verdict and the failures and waits that it reports on the way.
-pub fn judge_and_explain(
-    judge: &Judge,
-    course: &Course,
-    exercise: &Exercise,
-    sources: &Sources,
-    cancel: &Cancel,
-    on: &mut dyn FnMut(JudgeStep),
-) -> Result<Verdict, Cancelled> {
-    let request = judge.request(course, exercise, sources, cancel);
-    let mut verdict = judge.judge(course, exercise, sources, cancel, &mut |mut step| {
-        match &mut step {
-            JudgeStep::Failed(failure) => {
-                explain_failure(&request, Project::of(&request).as_ref(), failure);
-            }
-            JudgeStep::TestWaiting(Some(wait)) => {
-                if let Some(project) = Project::of(&request) {
-                    traces::service::interpret_wait(wait, &project);
-                }
-            }
-            _ => {}
-        }
-        on(step);
-    })?;
-
-    explain(&request, &mut verdict);
-    Ok(verdict)
-}
-
-/// Adds what every reader of a verdict gets: the errors with the learner's lines, one piece of advice
-/// and the notes about the files. Call it once, because it shortens the logs.
-pub fn explain(request: &Request<'_>, verdict: &mut Verdict) {
+/// Works out what every reader of a verdict gets: the errors with the learner's lines, one piece of advice
+/// and the notes about the files.
+pub fn explain(request: &Request<'_>, verdict: Verdict) -> Explained {
     let project = Project::of(request);
-    for failure in &mut verdict.failures {
+    let mut explained = Explained::from(verdict);
+    for failure in &mut explained.failures {
         explain_failure(request, project.as_ref(), failure);
     }
 
     // A hang can add a failure that no record has, so the comparison with the records comes first.
-    let mistake = known_mistake(request, project.as_ref(), verdict);
-    let proven = relocate_errors(request, verdict).or_else(|| limits::explain(request, verdict));
-    let blocked = blocked_write(request, verdict);
-    learner_line::add_frames(request.exercise, request.sources, verdict);
+    let mistake = known_mistake(request, project.as_ref(), &explained);
+    let has_broken_tests = relocate_errors(request, &mut explained);
+    let proven = if has_broken_tests {
+        Some(BROKEN_TESTS.into())
+    } else {
+        limits::explain(request, &mut explained)
+    };
+    let blocked = blocked_write(request, &explained);
+    learner_line::add_frames(request.exercise, request.sources, &mut explained);
 
     let advisor = Advisor {
         course: request.course,
         exercise: request.exercise,
         files: &request.sources.files,
     };
-    match choose(verdict, proven, blocked, mistake, |rank| {
-        advisor.remedy(rank, verdict)
-    }) {
-        Some(Advice::Mistake(mistake)) => verdict.known_mistake = Some(mistake),
-        Some(Advice::Remedy(remedy)) => verdict.remedy = Some(remedy),
-        None => {}
+    let for_error = advisor.remedy(Rank::Error, &explained);
+    explained.advice = choose(&explained, proven, blocked, mistake, |rank| match rank {
+        Rank::Error => for_error.clone(),
+        _ => advisor.remedy(rank, &explained),
+    });
+    if !has_broken_tests {
+        let chapter = for_error.and_then(|remedy| remedy.chapter);
+        explained.error_help = further_help(request, &explained, chapter.as_deref());
     }
 
-    file_notes::add(
-        request.judge.dir(),
-        request.course,
-        request.exercise,
-        request.sources,
-        verdict,
-    );
+    let file_notes = file_notes::find(request, &explained);
+    explained.file_notes.extend(file_notes);
+
+    explained.reported_failures = explained.failures.clone();
+    for failure in &mut explained.failures {
+        learner_line::relocate_failure(request, failure);
+    }
+    explained
+}
+
+/// Explains a step of a run, if it is news about the tests.
+pub fn explain_step(request: &Request<'_>, step: &JudgeStep) -> Option<EarlyResult> {
+    let explain_wait = |wait: &Wait| {
+        let project = Project::of(request);
+        Box::new(ExplainedWait {
+            trace: project.and_then(|project| traces::service::of_wait(wait, &project)),
+            wait: wait.clone(),
+        })
+    };
+
+    match step {
+        JudgeStep::Failed(failure) => {
+            let mut failure = ExplainedFailure::from(Failure::clone(failure));
+            explain_failure(request, Project::of(request).as_ref(), &mut failure);
+            Some(EarlyResult::Failed(Box::new(failure)))
+        }
+        JudgeStep::TestWaiting(wait) => {
+            Some(EarlyResult::TestWaiting(wait.as_deref().map(explain_wait)))
+        }
+        JudgeStep::OpenPartPassed(number) => Some(EarlyResult::OpenPartPassed(*number)),
+        _ => None,
+    }
 }
 
 /// Explains how the learner's own `main` ended.
-pub fn explain_main(request: &Request<'_>, run: &mut MainRun) {
-    explain(request, &mut run.ending);
+pub fn explain_main(request: &Request<'_>, run: MainRun) -> ExplainedMain {
+    let ending = explain(request, run.ending);
 
     let writes = BlockedWrites::of(request.judge, request.exercise);
-    let blocked = writes.and_then(|writes| writes.in_main(run));
-    run.blocked_write = blocked.map(|write| write.remedy);
-}
-
-/// Returns where to learn more about a verdict's first compiler error.
-pub fn error_help(
-    course: &Course,
-    exercise: &Exercise,
-    sources: &Sources,
-    verdict: &Verdict,
-) -> Option<ErrorHelp> {
-    errors(verdict).next()?;
-    if verdict.remedy.as_deref() == Some(BROKEN_TESTS) {
-        return None;
+    let blocked = writes.and_then(|writes| writes.in_main(&ending, &run.output));
+    ExplainedMain {
+        output: run.output,
+        ending,
+        blocked_write: blocked.map(|write| write.remedy),
     }
-
-    let advisor = Advisor {
-        course,
-        exercise,
-        files: &sources.files,
-    };
-    let chapter = advisor
-        .remedy(Rank::Error, verdict)
-        .and_then(|it| it.chapter);
-    further_help(course, exercise, verdict, chapter.as_deref())
 }
 
 /// Adds what decides a failure's place among the others: its rules and its trace.
-fn explain_failure(request: &Request<'_>, project: Option<&Project<'_>>, failure: &mut Failure) {
-    failure.rules = broken_rules(request.course, request.exercise, &failure.test).map(Box::new);
+fn explain_failure(
+    request: &Request<'_>,
+    project: Option<&Project<'_>>,
+    failure: &mut ExplainedFailure,
+) {
+    failure.rules = broken_rules(request.course, request.exercise, &failure.test);
 
     if let Some(project) = project {
         traces::service::interpret(failure, project);
     } else if let Some(stack) = &failure.stack {
-        failure.trace = traces::exercise::of_stack(request, stack).map(Box::new);
+        failure.trace = traces::exercise::of_stack(request, stack);
     }
 }
 
@@ -142,7 +128,7 @@ fn broken_rules(course: &Course, exercise: &Exercise, test: &str) -> Option<Rule
     Some(RuleReference { numbers, path })
 }
 
-fn blocked_write(request: &Request<'_>, verdict: &Verdict) -> Option<BlockedWrite> {
+fn blocked_write(request: &Request<'_>, verdict: &Explained) -> Option<BlockedWrite> {
     if let VerdictKind::Passed | VerdictKind::Environment { .. } = verdict.kind {
         return None;
     }
@@ -152,7 +138,7 @@ fn blocked_write(request: &Request<'_>, verdict: &Verdict) -> Option<BlockedWrit
 fn known_mistake(
     request: &Request<'_>,
     project: Option<&Project<'_>>,
-    verdict: &Verdict,
+    verdict: &Explained,
 ) -> Option<KnownMistake> {
     if let VerdictKind::Passed | VerdictKind::CompileFailed | VerdictKind::Environment { .. } =
         verdict.kind
@@ -170,20 +156,11 @@ fn known_mistake(
     if verdict.passed_own_tests {
         return None;
     }
-    recognize_mistake(request, &without_early_regression_test(verdict))
-}
 
-/// Leaves out a ticket's regression test if it ran although the fix fails, because it doesn't for a wrong
-/// answer.
-fn without_early_regression_test(verdict: &Verdict) -> Cow<'_, Verdict> {
+    // A ticket's regression test may have run although the fix fails, but it doesn't for a wrong answer.
     let is_about_fix = |test: &String| !test.contains(REGRESSION_TEST);
-    if !verdict.of_ticket || !verdict.failures.iter().any(|it| is_about_fix(&it.test)) {
-        return Cow::Borrowed(verdict);
+    if verdict.of_ticket && verdict.failures.iter().any(|it| is_about_fix(&it.test)) {
+        return recognize_mistake(request, &verdict.only(is_about_fix));
     }
-
-    let mut of_fix = verdict.clone();
-    of_fix.expected.retain(is_about_fix);
-    of_fix.passed.retain(is_about_fix);
-    of_fix.failures.retain(|it| is_about_fix(&it.test));
-    Cow::Owned(of_fix)
+    recognize_mistake(request, verdict)
 }

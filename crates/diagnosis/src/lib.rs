@@ -5,6 +5,9 @@ mod blocked_writes;
 mod choice;
 mod compiler_errors;
 mod explain;
+mod explained;
+mod explanation;
+mod failure_order;
 mod file_notes;
 mod learner_line;
 mod limits;
@@ -15,7 +18,11 @@ mod starting_code;
 mod traces;
 
 pub use blocked_writes::{BlockedWrite, BlockedWrites};
-pub use compiler_errors::{ErrorHelp, HelpSource, hint_for_error};
-pub use explain::{error_help, explain, explain_main, judge_and_explain};
+pub use compiler_errors::hint_for_error;
+pub use explain::{explain, explain_main, explain_step};
+pub use explained::{EarlyResult, Explained, ExplainedFailure, ExplainedMain, ExplainedWait};
+pub use explanation::{
+    Advice, Certainty, FileNote, Frame, KnownMistake, RuleReference, Trace, TraceKind,
+};
 pub use learner_line::{is_suspicious_warning, is_unused_function, relocate_failure};
 pub use traces::log_line;

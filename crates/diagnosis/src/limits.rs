@@ -2,18 +2,17 @@
 
 use backlings_base::text;
 use backlings_course::Exercise;
-use backlings_judge::{
-    CpuUse, Facts, Failure, Frame, Hang, HangState, Prints, Request, Trace, TraceKind, Verdict,
-};
+use backlings_judge::{CpuUse, Facts, Failure, Hang, HangState, Prints, Request};
 
 use crate::traces::exercise::{self, STOPPED_IN_LOOP};
 use crate::traces::without_stacks;
+use crate::{Explained, ExplainedFailure, FileNote, Frame, Trace, TraceKind};
 
-/// Adds what the rerun found to the verdict. Returns the remedy if the rerun proved what the cause is.
-pub(crate) fn explain(request: &Request<'_>, verdict: &mut Verdict) -> Option<String> {
-    let rerun = std::mem::take(&mut verdict.rerun);
+/// Adds what the rerun found to the explanation. Returns the remedy if the rerun proved what the cause is.
+pub(crate) fn explain(request: &Request<'_>, explained: &mut Explained) -> Option<String> {
+    let rerun = explained.rerun.clone();
     if let Some(hang) = rerun.hang {
-        add_hang(request, *hang, verdict);
+        add_hang(request, *hang, explained);
     }
 
     let prints = rerun.prints?;
@@ -24,8 +23,7 @@ pub(crate) fn explain(request: &Request<'_>, verdict: &mut Verdict) -> Option<St
         ));
     }
 
-    let note = format!("Printing counts toward the limits, so try without {named}.");
-    verdict.notes.push(note);
+    explained.file_notes.push(FileNote::Prints(named));
     None
 }
 
@@ -47,12 +45,16 @@ fn name_prints(exercise: &Exercise, prints: &Prints) -> String {
 }
 
 /// Gives the test's failure a trace. A test that ended the whole run has no failure yet, and gets one.
-fn add_hang(request: &Request<'_>, hang: Hang, verdict: &mut Verdict) {
+fn add_hang(request: &Request<'_>, hang: Hang, explained: &mut Explained) {
     let Some(trace) = trace(request, &hang.state) else {
         return;
     };
-    if let Some(failure) = verdict.failures.iter_mut().find(|it| it.test == hang.test) {
-        failure.trace = Some(Box::new(trace));
+    if let Some(failure) = explained
+        .failures
+        .iter_mut()
+        .find(|it| it.test == hang.test)
+    {
+        failure.trace = Some(trace);
         return;
     }
 
@@ -61,7 +63,7 @@ fn add_hang(request: &Request<'_>, hang: Hang, verdict: &mut Verdict) {
     } else {
         format!("while testing: {}", hang.input)
     };
-    verdict.failures.push(Failure {
+    let failure = Failure {
         test: hang.test,
         message,
         location: trace.frame.as_ref().map(Frame::location),
@@ -70,8 +72,12 @@ fn add_hang(request: &Request<'_>, hang: Hang, verdict: &mut Verdict) {
             input: Some(hang.input),
             ..Facts::default()
         }),
-        trace: Some(Box::new(trace)),
         ..Failure::default()
+    };
+    explained.failures.push(ExplainedFailure {
+        failure,
+        trace: Some(trace),
+        rules: None,
     });
 }
 

@@ -220,9 +220,9 @@ impl Grader<'_> {
                 // The answer must be confirmed to pass the same tests as the reference solution.
                 if !confirmed.is_complete {
                     let reference = judged_control().and_then(|control| control.confirmed.as_ref());
-                    confirmed.require(reference, &mut verdict);
+                    verdict = confirmed.require(reference, verdict);
                 }
-                Grade::of(exercise, &verdict)
+                self.grade_of(exercise, sources, verdict)
             }
             Err(reason) => Grade::new(exercise, GradeVerdict::ENVIRONMENT, &reason),
         };
@@ -262,7 +262,7 @@ impl Grader<'_> {
 
         Some(match self.judge_sources(exercise, &solution, worker) {
             Ok((verdict, confirmed)) => {
-                let grade = Grade::of(exercise, &verdict);
+                let grade = self.grade_of(exercise, &solution, verdict);
                 Control {
                     confirmed: grade.is_pass().then_some(confirmed),
                     grade,
@@ -282,7 +282,7 @@ impl Grader<'_> {
         sources: &Sources,
         worker: &str,
     ) -> Result<(Verdict, Confirmed), String> {
-        let (mut verdict, confirmed) = backlings_judge::submission::judge(
+        backlings_judge::submission::judge(
             self.judge,
             self.course,
             exercise,
@@ -290,12 +290,13 @@ impl Grader<'_> {
             worker,
             self.sandboxed,
         )
-        .map_err(|error| error.to_string())?;
+        .map_err(|error| error.to_string())
+    }
 
+    fn grade_of(&self, exercise: &Exercise, sources: &Sources, verdict: Verdict) -> Grade {
         let cancel = Cancel::new();
         let request = self.judge.request(self.course, exercise, sources, &cancel);
-        explain(&request, &mut verdict);
-        Ok((verdict, confirmed))
+        Grade::of(exercise, &explain(&request, verdict))
     }
 }
 

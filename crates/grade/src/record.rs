@@ -3,7 +3,8 @@
 use std::ops::Not;
 
 use backlings_course::{Exercise, escape_controls};
-use backlings_judge::{Verdict, VerdictKind};
+use backlings_diagnosis::Explained;
+use backlings_judge::VerdictKind;
 use backlings_ui::verdict;
 use serde::{Deserialize, Serialize};
 
@@ -86,7 +87,7 @@ impl Grade {
         }
     }
 
-    pub(super) fn of(exercise: &Exercise, verdict: &Verdict) -> Self {
+    pub(super) fn of(exercise: &Exercise, verdict: &Explained) -> Self {
         let judged = GradeVerdict::Judged(verdict.kind.without_details());
         Self {
             passed: verdict.passed.len(),
@@ -122,8 +123,8 @@ fn printable(text: &str) -> String {
     escape_controls(text[..text.floor_char_boundary(MAX_REASON_BYTES)].trim_end()).into()
 }
 
-fn reason(verdict: &Verdict) -> String {
-    let failures = verdict.failures.iter();
+fn reason(verdict: &Explained) -> String {
+    let failures = verdict.reported_failures.iter();
     let failures = failures.map(|failure| format!("{}: {}\n", failure.test, failure.message));
     match (&verdict.kind, verdict.diagnostics.first()) {
         (VerdictKind::Passed, _) => String::new(),

@@ -3,13 +3,13 @@
 use backlings_base::logging::LogError;
 use backlings_base::paths;
 use backlings_course::{Exercise, ExerciseKind, standard_names};
-use backlings_judge::{Sources, Verdict, VerdictKind};
+use backlings_judge::{Sources, VerdictKind};
 use backlings_progress::Progress;
 use backlings_study::agenda::next_step;
 use backlings_study::note::{Audience, Note};
 use backlings_study::recap::Recap;
 use backlings_study::{PassedParts, activity, passed_parts};
-use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::verdict::{self, View, Viewport};
 use backlings_ui::{Mark, Style, Tone, invocation, markdown, note, output};
 use backlings_workspace::interviews::{self, Mocks};
 use backlings_workspace::projects::ProjectCode;
@@ -20,16 +20,16 @@ pub fn lines(
     context: &Context,
     exercise: &Exercise,
     sources: &Sources,
-    verdict: &Verdict,
+    view: &View<'_>,
     viewport: Viewport,
     style: &Style,
 ) -> Vec<String> {
-    let mut lines = verdict::lines(verdict, viewport, style);
+    let mut lines = verdict::lines(view, viewport, style);
     let course = &context.course;
     let sign = style.sign(Mark::Current);
     let name = &exercise.name;
 
-    let has_failed_tests = verdict.kind == VerdictKind::TestsFailed;
+    let has_failed_tests = view.verdict.kind == VerdictKind::TestsFailed;
     let has_passed_parts = context.store.progress().has_passed_parts(name);
     if has_failed_tests && let Some(runbook) = exercise.runbook_path() {
         let runbook = paths::shown(runbook);
@@ -62,12 +62,12 @@ pub fn lines(
 pub fn advice(
     context: &Context,
     exercise: &Exercise,
-    verdict: &Verdict,
+    view: &View<'_>,
     before: &Progress,
     style: &Style,
 ) -> Vec<String> {
     let mut lines = how_to_try(context, exercise, before, style);
-    if let Some(advice) = next_step(context, exercise, verdict) {
+    if let Some(advice) = next_step(context, exercise, view) {
         lines.extend(paragraph(&advice));
     }
     lines
@@ -151,13 +151,13 @@ fn how_to_start(exercise: &Exercise) -> String {
 }
 
 /// Says how to get what the learner needs to go on: the next part's rules, or the starting code.
-fn next_step(context: &Context, exercise: &Exercise, verdict: &Verdict) -> Option<String> {
+fn next_step(context: &Context, exercise: &Exercise, view: &View<'_>) -> Option<String> {
     let name = &exercise.name;
     let passed = PassedParts::of(context.store.progress(), exercise);
-    if let Some(failing) = verdict.failing_part()
+    if let Some(failing) = view.failing_part()
         && let Some(number @ 2..) = passed.current(None)
     {
-        let part = &verdict.parts[number - 1];
+        let part = &view.verdict.parts[number - 1];
         let lead = if failing < number {
             format!("Once part {failing} passes again, continue with")
         } else {

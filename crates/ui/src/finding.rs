@@ -2,7 +2,8 @@
 
 use std::time::Instant;
 
-use backlings_judge::{Failure, JudgeStep, Wait};
+use backlings_diagnosis::{EarlyResult, ExplainedFailure, ExplainedWait};
+use backlings_judge::Wait;
 
 use crate::{Style, output, verdict};
 
@@ -11,30 +12,31 @@ pub(crate) enum Finding {
     /// The part with this number has passed its own tests.
     PartPassed(usize),
     /// A test is waiting until this time.
-    Wait(Box<Wait>, Instant),
+    Wait(Box<ExplainedWait>, Instant),
     /// The first failure, which stays.
-    Failure(Box<Failure>),
+    Failure(Box<ExplainedFailure>),
 }
 
 impl Finding {
-    /// Follows a step of the run. Returns whether there is something new to say.
-    pub(crate) fn update(&mut self, step: &JudgeStep) -> bool {
-        let (finding, is_new) = match step {
+    /// Follows the run. Returns whether there is something new to say.
+    pub(crate) fn update(&mut self, result: EarlyResult) -> bool {
+        let (finding, is_new) = match result {
             _ if matches!(self, Self::Failure(_)) => return false,
-            JudgeStep::Failed(failure) => (Self::Failure(failure.clone()), true),
-            JudgeStep::OpenPartPassed(number) => (Self::PartPassed(*number), true),
-            JudgeStep::TestWaiting(Some(wait)) => {
-                let deadline = Instant::now() + wait.remaining;
-                (Self::Wait(wait.clone(), deadline), !self.is_about(wait))
+            EarlyResult::Failed(failure) => (Self::Failure(failure), true),
+            EarlyResult::OpenPartPassed(number) => (Self::PartPassed(number), true),
+            EarlyResult::TestWaiting(Some(explained)) => {
+                let deadline = Instant::now() + explained.wait.remaining;
+                let is_new = !self.is_about(&explained.wait);
+                (Self::Wait(explained, deadline), is_new)
             }
-            _ => (Self::None, false),
+            EarlyResult::TestWaiting(None) => (Self::None, false),
         };
         *self = finding;
         is_new
     }
 
     fn is_about(&self, wait: &Wait) -> bool {
-        matches!(self, Self::Wait(shown, _) if shown.test == wait.test && shown.expected == wait.expected)
+        matches!(self, Self::Wait(shown, _) if shown.wait.test == wait.test && shown.wait.expected == wait.expected)
     }
 
     pub(crate) fn lines(&self, rows: usize) -> Vec<String> {

@@ -2,20 +2,14 @@
 
 use backlings_base::paths;
 use backlings_base::text::count;
-use backlings_diagnosis::{ErrorHelp, HelpSource};
+use backlings_course::advice::{ErrorHelp, HelpSource};
 use backlings_study::note::{Audience, CatchUp, JoinReason, Note, PatchOffer, StartingCode};
-
-/// Returns the text of a verdict's notes, followed by the help with its compiler error.
-pub fn render_all(notes: &[Note], help: Option<&ErrorHelp>, audience: Audience) -> Vec<String> {
-    let notes = notes.iter().map(|note| render(note, audience));
-    notes
-        .chain(help.map(|help| error_help(help, audience)))
-        .collect()
-}
 
 /// Returns the text of a note.
 pub fn render(note: &Note, audience: Audience) -> String {
     match note {
+        Note::Warning(text) => text.clone(),
+        Note::ErrorHelp(help) => error_help(help, audience),
         Note::StrayCopy { original, copy } => format!(
             "{original} still has the starting code. If your work is in \"{copy}\", rename that \
              file to {original}."
@@ -137,7 +131,9 @@ pub fn names_key(note: &Note) -> bool {
         | Note::SkipAhead { .. }
         | Note::StartingCode(_) => true,
         Note::Patch(offer) => offer.applies,
-        Note::StrayCopy { .. }
+        Note::Warning(_)
+        | Note::ErrorHelp(_)
+        | Note::StrayCopy { .. }
         | Note::CloneEdit { .. }
         | Note::EditedVersion { .. }
         | Note::IgnoredVersion { .. }

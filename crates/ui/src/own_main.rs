@@ -1,13 +1,14 @@
 //! Renders what the learner's own `main` printed, and how it failed.
 
 use backlings_base::text::{self, count};
-use backlings_judge::{Failure, MainRun, Verdict, VerdictKind};
+use backlings_diagnosis::{Explained, ExplainedFailure, ExplainedMain};
+use backlings_judge::{Verdict, VerdictKind};
 
 use crate::style::{Mark, Style, Tone};
 use crate::{sanitize, verdict};
 
 /// Renders a run in at most `height` rows. An error has priority over the output.
-pub fn lines(run: &MainRun, width: usize, height: usize, style: &Style) -> Vec<String> {
+pub fn lines(run: &ExplainedMain, width: usize, height: usize, style: &Style) -> Vec<String> {
     let room = height.saturating_sub(1);
     let mut error = error_rows(&run.ending, width, style);
     if let Some(remedy) = &run.blocked_write {
@@ -63,26 +64,26 @@ fn output_rows(output: &[&str], width: usize, height: usize, style: &Style) -> (
 }
 
 /// Says why `main` didn't return, and on which line.
-fn error_rows(ending: &Verdict, width: usize, style: &Style) -> Vec<String> {
+fn error_rows(ending: &Explained, width: usize, style: &Style) -> Vec<String> {
     let Some(error) = error(ending) else {
         return Vec::new();
     };
     let plain = |text: &str| sanitize::one_line(text, &Style::plain());
 
     let mut rows = style.marked(Mark::Failed, &plain(&error), width);
-    if let Some(place) = ending.failures.first().and_then(place) {
+    if let Some(place) = ending.reported_failures.first().and_then(place) {
         let row = format!("  at {}", plain(&place));
         rows.push(style.cut(&row, width).into_owned());
     }
     rows
 }
 
-fn error(ending: &Verdict) -> Option<String> {
+fn error(ending: &Explained) -> Option<String> {
     let mut kind = ending.kind.clone();
     match &mut kind {
         VerdictKind::Passed => return None,
         VerdictKind::TestsFailed => {
-            let failure = ending.failures.first()?;
+            let failure = ending.reported_failures.first()?;
             let summary = failure.trace.as_ref().map(|trace| &trace.summary);
             let summary = summary.filter(|summary| !summary.is_empty());
             return Some(summary.unwrap_or(&failure.message).clone());
@@ -98,18 +99,18 @@ fn error(ending: &Verdict) -> Option<String> {
         _ => {}
     }
 
-    Some(verdict::summary(&Verdict {
+    Some(verdict::summary(&Explained::from(Verdict {
         kind,
         ..Verdict::default()
-    }))
+    })))
 }
 
 /// Returns the file's name, the line's number and, if it is known, the code.
-fn place(failure: &Failure) -> Option<String> {
+fn place(failure: &ExplainedFailure) -> Option<String> {
     let mut location = failure.learner_location()?;
     location.path = location.file_name().into();
 
-    match failure.trace.as_ref().and_then(|it| it.frame.as_ref()) {
+    match failure.frame() {
         Some(frame) => Some(format!("{location}: {}", frame.code)),
         None => Some(location.to_string()),
     }
@@ -119,13 +120,13 @@ fn place(failure: &Failure) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn counting(kind: VerdictKind) -> MainRun {
-        MainRun {
+    fn counting(kind: VerdictKind) -> ExplainedMain {
+        ExplainedMain {
             output: (1..=9).map(|number| format!("{number}\n")).collect(),
-            ending: Verdict {
+            ending: Explained::from(Verdict {
                 kind,
                 ..Verdict::default()
-            },
+            }),
             blocked_write: None,
         }
     }

@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use backlings_base::sync::lock;
+use backlings_diagnosis::EarlyResult;
 use backlings_judge::{Dependent, JudgeStep};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
 
@@ -71,18 +72,17 @@ impl StepLine {
     }
 
     pub fn show(&self, step: &JudgeStep) {
-        if !step.is_finding() {
-            self.announce(step);
-            self.show_text(describe(step));
-        } else if self.announces_steps {
-            self.show_finding(step);
-        }
+        self.announce(step);
+        self.show_text(describe(step));
     }
 
     /// Puts a finding below the spinner, until the verdict replaces it. A pipe gets it at once.
-    fn show_finding(&self, step: &JudgeStep) {
+    pub fn show_finding(&self, result: EarlyResult) {
+        if !self.announces_steps {
+            return;
+        }
         let mut finding = lock(&self.finding);
-        let is_new = finding.update(step);
+        let is_new = finding.update(result);
         if is_new && self.bar.is_hidden() {
             // The run goes on even if nobody is reading its progress.
             let _ = writeln!(io::stderr(), "{}", finding.lines(PIPE_ROWS).join("\n"));
@@ -121,7 +121,6 @@ impl StepLine {
 
         let line = match step {
             JudgeStep::PartPassed(_) => return None,
-            _ if step.is_finding() => return None,
             JudgeStep::Dependencies { of, .. } if self.announces_builds => building(of),
             _ if self.announces_steps => describe(step),
             _ => return None,

@@ -2,9 +2,9 @@
 //! the learner uses anyway.
 
 use backlings_course::{Exercise, Section};
-use backlings_judge::Verdict;
-use backlings_study::interview::{Help, hide_help};
-use backlings_study::note::Audience;
+use backlings_diagnosis::Explained;
+use backlings_study::interview::Help;
+use backlings_ui::verdict::ViewOptions;
 use backlings_ui::{output, prompt};
 use backlings_workspace::Context;
 use backlings_workspace::interviews::{self, Mocks};
@@ -23,27 +23,26 @@ pub(crate) fn allow_chapter(context: &Context, section: &Section) -> anyhow::Res
     })
 }
 
-/// Hides a verdict's help during an interview. Scripts still get the known mistake, so then it is
-/// recorded as help.
-pub(crate) fn screen_verdict(
+/// Returns the options that hide a verdict's help during an interview. Scripts still get the known
+/// mistake, so then it is recorded as help.
+pub(crate) fn view_options(
     context: &Context,
     exercise: &Exercise,
-    verdict: &mut Verdict,
-    audience: Audience,
-) -> anyhow::Result<()> {
+    verdict: &Explained,
+) -> anyhow::Result<ViewOptions> {
     if !interviews::unsolved_problems(context).contains(&exercise.name) {
-        return Ok(());
+        return Ok(ViewOptions::default());
     }
 
-    let known_mistake = verdict.known_mistake.take();
-    if audience != Audience::Script {
-        hide_help(verdict);
-    }
-    if known_mistake.is_some() && !prompt::possible() {
+    let shows_mistake = verdict.known_mistake().is_some() && !prompt::possible();
+    if shows_mistake {
         allow(context, exercise, Help::KnownMistake)?;
-        verdict.known_mistake = known_mistake;
     }
-    Ok(())
+    Ok(ViewOptions {
+        hides_mistake: !shows_mistake,
+        hides_steps: true,
+        ..ViewOptions::default()
+    })
 }
 
 /// Returns whether to show help. If it `applies` to a problem of a running mock interview, this asks

@@ -5,10 +5,12 @@ use std::collections::HashMap;
 
 use backlings_base::logging::LogError;
 use backlings_course::{Exercise, LabServer, Language};
-use backlings_judge::{Failure, Verdict, VerdictKind};
+use backlings_diagnosis::ExplainedFailure;
+use backlings_judge::VerdictKind;
 use backlings_progress::Activity;
 use backlings_study::unfinished::is_started;
 use backlings_study::{is_optional, is_skipped, passed_parts};
+use backlings_ui::verdict::{View, summary};
 use backlings_workspace::{Context, projects};
 use serde::Serialize;
 
@@ -163,7 +165,7 @@ struct FailureJson {
 }
 
 impl FailureJson {
-    fn new(failure: &Failure) -> Self {
+    fn new(failure: &ExplainedFailure) -> Self {
         Self {
             test: failure.test.clone(),
             message: failure.message.clone(),
@@ -195,7 +197,8 @@ impl VerdictJson {
         }
     }
 
-    pub(crate) fn new(verdict: &Verdict, summary: String) -> Self {
+    pub(crate) fn new(view: &View<'_>) -> Self {
+        let verdict = view.verdict;
         let mut messages = Vec::new();
         // After a timeout or a crash, for example, only the summary says what went wrong.
         let has_details = !verdict.failures.is_empty() || !verdict.diagnostics.is_empty();
@@ -206,7 +209,7 @@ impl VerdictJson {
                 | VerdictKind::TooMuchOutput { .. }
         );
         if exceeded_limit || (!verdict.passed() && !has_details) {
-            messages.push(summary);
+            messages.push(summary(verdict));
         }
         if let VerdictKind::Environment { help, .. } = &verdict.kind
             && !help.is_empty()
@@ -217,19 +220,23 @@ impl VerdictJson {
             let plain = console::strip_ansi_codes(&diagnostic.rendered);
             messages.push(plain.trim_end().to_string());
         }
-        messages.extend(verdict.remedy.clone());
-        messages.extend(verdict.notes.iter().cloned());
+        messages.extend(verdict.remedy().cloned());
+        messages.extend(view.note_texts());
 
         Self {
             exercise: verdict.exercise.clone(),
             verdict: verdict.kind.name(),
             passed: verdict.passed.len(),
             failed: verdict.failures.len(),
-            failures: verdict.failures.iter().map(FailureJson::new).collect(),
+            failures: verdict
+                .reported_failures
+                .iter()
+                .map(FailureJson::new)
+                .collect(),
             part: verdict.failing_part(),
             compile_ms: verdict.compile.as_millis(),
             run_ms: verdict.run.as_millis(),
-            misconception: verdict.known_mistake.as_ref().map(|it| it.hint.clone()),
+            misconception: view.known_mistake().map(|it| it.hint.clone()),
             messages,
         }
     }

@@ -1,6 +1,7 @@
 //! Advice for the errors and symptoms that can come up in any exercise. The rules are in
 //! `course/advice`, and a file is only parsed once a failure needs it.
 
+mod error_help;
 mod evidence;
 mod rule;
 #[cfg(test)]
@@ -13,6 +14,7 @@ use serde::Deserialize;
 
 use crate::{Bundle, CourseError};
 
+pub use error_help::{ErrorHelp, HelpSource};
 pub use evidence::{Evidence, mentions};
 pub use rule::{Rank, Remedy, Rule};
 

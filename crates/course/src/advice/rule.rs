@@ -70,7 +70,7 @@ pub struct Rule {
 }
 
 /// How to fix an error.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedy {
     pub text: String,
     /// The ID of the chapter that says more.

@@ -97,8 +97,8 @@ pub struct Exercise {
     pub isolate: bool,
     /// Whether the set of tests that a wrong answer fails depends on thread or network timing.
     pub varies: bool,
-    /// The revision of the roadmaps that added this version, or 0. Learners who chose its language
-    /// before that are offered it instead of being switched.
+    /// The revision of the roadmaps that added this version, or 0. The blocks that a learner had finished
+    /// by then don't gain it.
     pub since_revision: u32,
     /// Whether the stub of a coding exercise is complete code to fix, so that it passes some tests.
     pub is_repair: bool,

@@ -72,8 +72,8 @@ impl Language {
         }
     }
 
-    /// Returns whether every coding problem is offered in this language. Another language may still
-    /// have those of the roadmaps.
+    /// Returns whether a course that offers this language is assumed to have every coding problem in it.
+    /// With any other, the learner's next language fills the gaps, if the course has some.
     pub fn has_all_problems(self) -> bool {
         self.coverage() >= Coverage::CodingProblems
     }

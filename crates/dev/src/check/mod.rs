@@ -43,6 +43,7 @@ use backlings_base::supervise::run_parallel;
 use backlings_course::causes::OTHER_FIX;
 use backlings_course::project::ticket::UNTESTED_FIX;
 use backlings_course::{BrokenExercise, Course, Exercise, ExpectedFailure};
+use backlings_diagnosis::FileNote;
 use backlings_judge::{Judge, Verdict, unavailable};
 
 /// Returns whether `course` is the official one, which has to follow more rules than `house_rules`.
@@ -237,8 +238,8 @@ impl Checker<'_> {
         output: RunOutput,
         slowdown: &dyn Fn() -> Option<f64>,
     ) -> Option<TargetResult> {
-        let verdicts = match output {
-            RunOutput::Verdicts(verdicts) => verdicts,
+        let (verdicts, file_notes) = match output {
+            RunOutput::Verdicts(verdicts, file_notes) => (verdicts, file_notes),
             RunOutput::Lints(findings) => {
                 // A linter runs no tests, so its outcome has no failures.
                 let outcome = ExpectedFailure::new("passed", Vec::new());
@@ -256,7 +257,7 @@ impl Checker<'_> {
         let mut result = TargetResult::of_runs(&verdicts)?;
         result.key = target.key(&result.outcome).into();
 
-        result.findings = unmet_expectations(exercise, target, &verdicts, slowdown);
+        result.findings = unmet_expectations(exercise, target, &verdicts, &file_notes, slowdown);
         result
             .findings
             .retain(|finding| finding.counts(self.course));
@@ -369,12 +370,15 @@ fn unmet_expectations(
     exercise: &Exercise,
     target: &Target,
     verdicts: &[Verdict],
+    file_notes: &[FileNote],
     slowdown: &dyn Fn() -> Option<f64>,
 ) -> Vec<Finding> {
     let first = &verdicts[0];
     match &target.kind {
         TargetKind::Stub => expectations::stub(exercise, first),
-        TargetKind::Solution => expectations::solution(exercise, &target.files, verdicts, slowdown),
+        TargetKind::Solution => {
+            expectations::solution(exercise, &target.files, verdicts, file_notes, slowdown)
+        }
         TargetKind::Names => expectations::names(exercise, first).into_iter().collect(),
         TargetKind::Wrong(name) => {
             let place = wrong_answer_place(exercise, name);

@@ -10,7 +10,6 @@ use std::path::PathBuf;
 use backlings_base::fs_util;
 use backlings_base::supervise::Cancel;
 use backlings_course::{ContentHash, Course, Exercise, File, Language};
-use backlings_diagnosis::explain;
 use backlings_judge::fingerprint::{hash, text};
 use backlings_judge::{JudgeStep, Sources, TestFilter, TestPlan, Verdict};
 use serde::{Deserialize, Serialize};
@@ -310,9 +309,7 @@ impl<'a> StageCheck<'a> {
                 cancel.cancel();
             }
         });
-        let mut verdict = request.judge_repeatedly(1).ok()?.pop()?;
-        explain(&request, &mut verdict);
-        Some(verdict)
+        request.judge_repeatedly(1).ok()?.pop()
     }
 
     fn place(&self, commit: CommitId) -> String {

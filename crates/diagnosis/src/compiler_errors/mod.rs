@@ -6,37 +6,19 @@ mod relocate;
 
 use std::cmp::Reverse;
 
-use backlings_course::advice::mentions;
+use backlings_course::advice::{ErrorHelp, HelpSource, mentions};
 use backlings_course::{Course, Exercise, Hint};
-use backlings_judge::{Diagnostic, Level, Verdict, VerdictKind};
+use backlings_judge::{Diagnostic, Level, Request, VerdictKind};
+
+use crate::Explained;
 
 pub(crate) use relocate::{BROKEN_TESTS, relocate_errors};
 
 /// Each of these codes covers many unrelated mistakes.
 const BROAD_CODES: [&str; 4] = ["E0277", "E0308", "E0425", "E0599"];
 
-/// Further help with a verdict's first compiler error.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ErrorHelp {
-    /// rustc's code for the error, such as `E0382`.
-    pub code: Option<String>,
-    pub source: HelpSource,
-}
-
-/// Where to learn more about a compiler error.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HelpSource {
-    /// One of this exercise's hints is about the error.
-    Hint { exercise: String },
-    /// A chapter, another exercise or both teach it.
-    Lesson {
-        chapter: Option<String>,
-        exercise: Option<String>,
-    },
-}
-
 /// Returns the index of the hint for the first error that a hint is about.
-pub fn hint_for_error(hints: &[Hint], verdict: &Verdict) -> Option<usize> {
+pub fn hint_for_error(hints: &[Hint], verdict: &Explained) -> Option<usize> {
     errors(verdict).find_map(|error| best_hint(hints, error))
 }
 
@@ -62,7 +44,7 @@ fn best_hint(hints: &[Hint], error: &Diagnostic) -> Option<usize> {
 }
 
 /// Returns the verdict's compiler errors, in the order they are shown.
-pub(crate) fn errors(verdict: &Verdict) -> impl Iterator<Item = &Diagnostic> {
+pub(crate) fn errors(verdict: &Explained) -> impl Iterator<Item = &Diagnostic> {
     let failed = verdict.kind == VerdictKind::CompileFailed;
     let diagnostics = verdict.diagnostics.iter();
     diagnostics.filter(move |it| failed && it.level == Level::Error)
@@ -70,11 +52,12 @@ pub(crate) fn errors(verdict: &Verdict) -> impl Iterator<Item = &Diagnostic> {
 
 /// Says where to learn more about the first compiler error. `chapter` is the one that its remedy names.
 pub(crate) fn further_help(
-    course: &Course,
-    exercise: &Exercise,
-    verdict: &Verdict,
+    request: &Request<'_>,
+    verdict: &Explained,
     chapter: Option<&str>,
 ) -> Option<ErrorHelp> {
+    let course = request.course;
+    let exercise = request.exercise;
     let error = errors(verdict).next()?;
 
     let source = if best_hint(&exercise.hints, error).is_some() {

@@ -3,11 +3,12 @@
 
 use backlings_base::text::{has_word, is_word_break};
 use backlings_course::{File, Runner};
-use backlings_judge::{Diagnostic, Level, Location, Request, Verdict};
+use backlings_judge::{Diagnostic, Level, Location, Request};
 use console::strip_ansi_codes;
 
 use super::declarations::{Change, Line, changes};
 use super::{errors, held_value};
+use crate::Explained;
 
 /// The only advice for an error in the tests or in another provided file.
 pub(crate) const BROKEN_TESTS: &str =
@@ -17,27 +18,30 @@ pub(crate) const BROKEN_TESTS: &str =
 const CONTEXT_LINES: usize = 12;
 
 /// Points each error that is reported elsewhere to the learner's line, if one can be found. Returns
-/// [`BROKEN_TESTS`] if the first one was in the tests.
-pub(crate) fn relocate_errors(request: &Request<'_>, verdict: &mut Verdict) -> Option<String> {
-    for diagnostic in &mut verdict.diagnostics {
+/// whether the first one was in the tests.
+pub(crate) fn relocate_errors(request: &Request<'_>, explained: &mut Explained) -> bool {
+    for diagnostic in &mut explained.diagnostics {
         held_value::relocate(diagnostic);
     }
 
     let exercise = request.exercise;
     let is_compiled = matches!(exercise.runner(), Runner::Rust | Runner::Go);
-    if !is_compiled || exercise.edits_project() || errors(verdict).next().is_none() {
-        return None;
+    if !is_compiled || exercise.edits_project() || errors(explained).next().is_none() {
+        return false;
     }
+    let Ok(original) = request.course.original_files(exercise) else {
+        return false;
+    };
 
     let files = Files {
         dir: &exercise.dir(),
         own: &request.sources.files,
-        original: &request.course.original_files(exercise).ok()?,
+        original: &original,
     };
-    let errors = verdict.diagnostics.iter_mut();
+    let errors = explained.diagnostics.iter_mut();
     let errors = errors.filter(|it| it.level == Level::Error);
     let are_in_tests = Vec::from_iter(errors.map(|error| files.relocate(error)));
-    are_in_tests[0].then(|| BROKEN_TESTS.into())
+    are_in_tests[0]
 }
 
 /// An exercise's files.

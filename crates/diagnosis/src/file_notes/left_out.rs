@@ -9,7 +9,9 @@ use backlings_base::fs_util::entries;
 use backlings_base::syntax::{Code, Syntax};
 use backlings_base::text::{has_word, is_word_break};
 use backlings_course::{Exercise, Runner};
-use backlings_judge::{Sources, Verdict};
+use backlings_judge::Sources;
+
+use crate::{Explained, FileNote};
 
 /// A larger file isn't searched for a missing declaration.
 const MAX_SOURCE_BYTES: u64 = 1 << 20;
@@ -20,8 +22,8 @@ pub(crate) fn notes(
     dir: &Path,
     exercise: &Exercise,
     sources: &Sources,
-    verdict: &Verdict,
-) -> Vec<String> {
+    verdict: &Explained,
+) -> Vec<FileNote> {
     if verdict.passed() || !exercise.runner().ignores_unused_files() {
         return Vec::new();
     }
@@ -51,9 +53,8 @@ pub(crate) fn notes(
             Runner::Rust => None,
         };
         if let Some(reason) = reason {
-            notes.push(format!(
-                "The tests don't use your {name}, because {reason}."
-            ));
+            let file = name.into();
+            notes.push(FileNote::LeftOut { file, reason });
         }
     }
     notes

@@ -16,7 +16,9 @@ use backlings_course::{
     Course, Exercise, ExerciseKind, File, Language, did_you_mean, is_schema_file, problem_text,
 };
 use backlings_judge::prebuilt::has_decoder;
-use backlings_judge::{Sources, Verdict, VerdictKind};
+use backlings_judge::{Location, Request, Verdict, VerdictKind};
+
+use crate::{Explained, FileNote};
 
 const MAX_NOTES: usize = 4;
 /// The formats that are checked wherever they appear. A project may also have documents and data.
@@ -50,19 +52,19 @@ fn role(exercise: &Exercise, file: &File) -> Role {
     }
 }
 
-/// Adds the notes about `sources` to their verdict.
-pub(crate) fn add(
-    workspace: &Path,
-    course: &Course,
-    exercise: &Exercise,
-    sources: &Sources,
-    verdict: &mut Verdict,
-) {
+/// Returns the notes about the files that a verdict is for.
+pub(crate) fn find(request: &Request<'_>, verdict: &Explained) -> Vec<FileNote> {
     if matches!(verdict.kind, VerdictKind::Environment { .. }) {
-        return;
+        return Vec::new();
     }
+    let Request {
+        course,
+        exercise,
+        sources,
+        ..
+    } = *request;
 
-    let dir = workspace.join(exercise.dir());
+    let dir = request.judge.dir().join(exercise.dir());
     let mut notes = Vec::new();
     notes.extend(misspelled_language(&sources.files));
     notes.extend(left_out::notes(&dir, exercise, sources, verdict));
@@ -87,15 +89,16 @@ pub(crate) fn add(
         && exercise.data.is_empty()
         && exercise.needs().programs.is_empty();
     if reads_only_its_files {
-        let tested_files = exercise.files.join(", ");
         for name in ignored_paths {
-            notes.push(format!(
-                "The tests ignore {name}. They only read {tested_files}."
-            ));
+            notes.push(FileNote::IgnoredFile {
+                file: name.into(),
+                tested: exercise.files.clone(),
+            });
         }
     }
 
-    verdict.notes.extend(notes.into_iter().take(MAX_NOTES));
+    notes.truncate(MAX_NOTES);
+    notes
 }
 
 /// Returns the [`HIDDEN`] paths that exist in `dir` and don't come from the course.
@@ -112,7 +115,7 @@ fn added_hidden_paths(dir: &Path, exercise: &Exercise) -> Vec<&'static str> {
 }
 
 /// Describes typographic punctuation, if it may be why the tests failed.
-fn about_punctuation(file: &File, verdict: &Verdict) -> Option<String> {
+fn about_punctuation(file: &File, verdict: &Verdict) -> Option<FileNote> {
     let may_be_at_fault = if has_format(file, CODE) {
         // A project's syntax error may only show when its service starts.
         verdict.passed.is_empty()
@@ -125,7 +128,7 @@ fn about_punctuation(file: &File, verdict: &Verdict) -> Option<String> {
 
     let text = file.text();
     let header_lines = problem_text::header(&file.name, &text).lines().count();
-    punctuation::describe(&file.name, &text, header_lines)
+    punctuation::describe(&file.name, &text, header_lines).map(FileNote::Characters)
 }
 
 fn has_format(file: &File, formats: &str) -> bool {
@@ -135,15 +138,18 @@ fn has_format(file: &File, formats: &str) -> bool {
 }
 
 /// A project can name any language, so a typo isn't an error, but it selects the wrong reference.
-fn misspelled_language(files: &[File]) -> Option<String> {
+fn misspelled_language(files: &[File]) -> Option<FileNote> {
     let Language::Other(name) = ProjectConfig::among(files).ok()?.language? else {
         return None;
     };
     let lowercase = name.to_lowercase();
     let known = did_you_mean(&lowercase, Language::KNOWN.map(Language::name))?;
     // Groovy resembles Go, but a typo rarely changes how a name starts.
-    (known.get(..2) == lowercase.get(..2))
-        .then(|| format!("{CONFIG} has the unknown language {name:?}. Did you mean {known:?}?"))
+    let is_typo = known.get(..2) == lowercase.get(..2);
+    is_typo.then(|| FileNote::MisspelledLanguage {
+        name: name.to_string(),
+        known,
+    })
 }
 
 fn format_of(path: &str) -> &str {
@@ -154,34 +160,35 @@ fn format_of(path: &str) -> &str {
 }
 
 /// Points out UTF-16, which compilers and most other tools reject with an obscure error.
-fn about_encoding(course: &Course, exercise: &Exercise, file: &File) -> Option<String> {
+fn about_encoding(course: &Course, exercise: &Exercise, file: &File) -> Option<FileNote> {
     let is_decoded_by_us = if exercise.edits_project() {
         file.name == CONFIG
     } else {
         !has_format(file, CODE) && has_decoder(course, exercise)
     };
-    (!is_decoded_by_us && file.bytes.contains(&0))
-        .then(|| format!("{} looks like UTF-16. Save it as UTF-8.", file.name))
+    (!is_decoded_by_us && file.bytes.contains(&0)).then(|| FileNote::Utf16 {
+        file: file.name.clone(),
+    })
 }
 
 /// Returns notes about problems that are hard to see in an editor, such as invisible characters.
-fn about_contents(File { name, bytes }: &File) -> Vec<String> {
+fn about_contents(File { name, bytes }: &File) -> Vec<FileNote> {
     let Ok(text) = decode(bytes) else {
         return Vec::new();
     };
 
-    let mut notes = invisible::describe(name, &text);
+    let descriptions = invisible::describe(name, &text).into_iter();
+    let mut notes = Vec::from_iter(descriptions.map(FileNote::Characters));
     if format_of(name) == "json"
         && let Some((line, key)) = repeated_json_key(&text)
     {
-        notes.push(format!(
-            "{name}:{line} has the key {key:?} twice in one object. Only the last value counts."
-        ));
+        let location = Location::new(name, line);
+        notes.push(FileNote::RepeatedKey { location, key });
     }
     if is_schema_file(name)
         && let Some(line) = first_query(&text)
     {
-        notes.push(format!("The tests ignore the query at {name}:{line}."));
+        notes.push(FileNote::IgnoredQuery(Location::new(name, line)));
     }
     notes
 }

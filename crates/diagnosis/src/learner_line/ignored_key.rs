@@ -1,13 +1,17 @@
 //! Finds a misspelled key in YAML. Some formats ignore it, so that only a note about the file reports it.
 
 use backlings_base::iter::only;
+use backlings_judge::RunNote;
 
 use super::has_extension;
 use super::search::{Line, Text, quoted_terms};
 
 /// Finds the key in a note that starts with a file's name and quotes a path, such as `info.titel`.
-pub(super) fn find<'t>(notes: &[String], texts: &'t [Text]) -> Option<Line<'t>> {
+pub(super) fn find<'t>(notes: &[RunNote], texts: &'t [Text]) -> Option<Line<'t>> {
     notes.iter().find_map(|note| {
+        let RunNote::Remark(note) = note else {
+            return None;
+        };
         let (name, remark) = note.split_once(": ")?;
         let text = texts.iter().find(|text| text.name == name);
         let text = text.filter(|_| has_extension(name, &[".yaml", ".yml"]))?;

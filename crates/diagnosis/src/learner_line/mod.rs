@@ -14,8 +14,9 @@ pub use relocate::relocate_failure;
 pub use warnings::{is_suspicious_warning, is_unused_function};
 
 use backlings_course::{Exercise, File};
-use backlings_judge::{Failure, FailureKind, Frame, Location, Sources, Trace, TraceKind, Verdict};
+use backlings_judge::{Failure, FailureKind, Location, Sources};
 
+use crate::{Explained, Frame, Trace, TraceKind};
 use search::{Line, Text};
 use warnings::telling_warning;
 
@@ -35,21 +36,21 @@ enum Values {
 }
 
 /// Gives a frame to each failure that points to a line of the learner's but has none yet.
-pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut Verdict) {
+pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, explained: &mut Explained) {
     let dir = exercise.code_dir();
     let files = &sources.files;
-    let warning = telling_warning(&verdict.diagnostics, &dir, files);
+    let warning = telling_warning(&explained.diagnostics, &dir, files);
 
     let is_data = |file: &&File| !exercise.edits_project() && !has_extension(&file.name, &CODE);
     let texts = Vec::from_iter(files.iter().filter(is_data).map(Text::new));
-    let ignored_key = ignored_key::find(&verdict.notes, &texts);
+    let ignored_key = ignored_key::find(&explained.notes, &texts);
     let values = if exercise.lab_server().is_some() {
         Values::Observed
     } else {
         Values::FromFiles
     };
 
-    for failure in &mut verdict.failures {
+    for failure in &mut explained.failures {
         if failure.trace.is_some() || failure.is_todo() {
             continue;
         }
@@ -65,7 +66,7 @@ pub(crate) fn add_frames(exercise: &Exercise, sources: &Sources, verdict: &mut V
             summary: String::new(),
             frame: Some(frame),
         });
-        failure.trace = trace.or_else(|| warning.clone()).map(Box::new);
+        failure.trace = trace.or_else(|| warning.clone());
     }
 }
 

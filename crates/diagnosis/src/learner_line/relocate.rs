@@ -5,21 +5,24 @@ use std::path::Path;
 use backlings_base::iter::only;
 use backlings_base::text::is_word_break;
 use backlings_course::{Course, Exercise, File, steps};
-use backlings_judge::{Failure, Location, Sources, Trace};
+use backlings_judge::{Failure, Location, Request, Sources};
+
+use crate::{ExplainedFailure, Trace};
 
 /// Prepares a failure for display. A wrong result points to the function that returned it, and a
 /// line that is of no use to the learner is left out. JSON keeps the original location.
-pub fn relocate_failure(
-    workspace: &Path,
-    course: &Course,
-    exercise: &Exercise,
-    sources: &Sources,
-    failure: &mut Failure,
-) {
-    remove_library_notices(failure);
-    remove_citation(failure);
-    remove_trivial_stack(failure);
+pub fn relocate_failure(request: &Request<'_>, explained: &mut ExplainedFailure) {
+    let Request {
+        course,
+        exercise,
+        sources,
+        ..
+    } = *request;
+    remove_library_notices(&mut explained.failure);
+    remove_citation(explained);
+    remove_trivial_stack(explained);
 
+    let failure = &mut explained.failure;
     let Some(location) = &failure.location else {
         return;
     };
@@ -39,7 +42,7 @@ pub fn relocate_failure(
         failure.location = Some(function);
     } else if let Some(script) = failed_script(exercise, sources, failure) {
         failure.location = Some(script);
-    } else if !is_useful(workspace, location, sources) {
+    } else if !is_useful(request.judge.dir(), location, sources) {
         failure.location = None;
     }
 }
@@ -55,29 +58,29 @@ fn remove_library_notices(failure: &mut Failure) {
 }
 
 /// Removes an output line such as `see main.tf:3`, which only repeats the failure's location.
-fn remove_citation(failure: &mut Failure) {
-    if let Some(location) = failure.learner_location()
+fn remove_citation(explained: &mut ExplainedFailure) {
+    if let Some(location) = explained.learner_location()
         && let Some(line) = location.line
     {
         let citation = format!("see {}:{line}", location.file_name());
-        let lines = failure.output.split_inclusive('\n');
-        failure.output = lines.filter(|it| it.trim() != citation).collect();
+        let lines = explained.output.split_inclusive('\n');
+        explained.failure.output = lines.filter(|it| it.trim() != citation).collect();
     }
 }
 
 /// Removes a stack trace whose only frame is the line that the failure already shows.
-fn remove_trivial_stack(failure: &mut Failure) {
+fn remove_trivial_stack(explained: &mut ExplainedFailure) {
     let Some(Trace {
         summary,
         frame: Some(frame),
         ..
-    }) = failure.trace.as_deref()
+    }) = &explained.trace
     else {
         return;
     };
 
     let place = format!(", line {}, ", frame.line);
-    let lines = Vec::from_iter(failure.details.lines().map(str::trim));
+    let lines = Vec::from_iter(explained.details.lines().map(str::trim));
     let quotes = lines.iter().filter(|it| it.ends_with(&frame.code)).count();
     let is_known = |line: &&str| {
         line.starts_with("Traceback ")
@@ -86,7 +89,7 @@ fn remove_trivial_stack(failure: &mut Failure) {
             || line == summary
     };
     if quotes == 1 && lines.iter().all(is_known) {
-        failure.details.clear();
+        explained.failure.details.clear();
     }
 }
 
@@ -199,9 +202,8 @@ fn defined_function(line: &str) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
-    use backlings_judge::{Frame, TraceKind};
-
     use super::*;
+    use crate::{Frame, TraceKind};
 
     #[test]
     fn shuttles_notices_are_not_shown() {
@@ -231,11 +233,11 @@ mod tests {
 
     #[test]
     fn output_that_repeats_the_location_is_left_out() {
-        let mut failure = Failure {
+        let mut failure = ExplainedFailure::from(Failure {
             location: Some("exercises/a/capacity.ini:24".into()),
             output: "see capacity.ini:24\nsee capacity.ini:3\n".into(),
             ..Failure::default()
-        };
+        });
         remove_citation(&mut failure);
         assert_eq!(failure.output, "see capacity.ini:3\n");
     }
@@ -264,11 +266,11 @@ mod tests {
                 true,
             ),
         ] {
-            let mut failure = Failure {
+            let mut failure = ExplainedFailure::from(Failure {
                 details,
-                trace: Some(Box::new(trace.clone())),
                 ..Failure::default()
-            };
+            });
+            failure.trace = Some(trace.clone());
             remove_trivial_stack(&mut failure);
             assert_eq!(!failure.details.is_empty(), is_kept);
         }

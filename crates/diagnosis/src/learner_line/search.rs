@@ -3,8 +3,9 @@
 use backlings_base::iter::only;
 use backlings_base::syntax::Syntax;
 use backlings_course::File;
-use backlings_judge::Frame;
 use backlings_judge::markers;
+
+use crate::Frame;
 
 /// No answer is longer, and the limits keep a huge file from slowing down a save.
 const MAX_LINES: usize = 5_000;

@@ -1,6 +1,6 @@
 //! Tests with real messages.
 
-use backlings_judge::{Diagnostic, Level};
+use backlings_judge::{Diagnostic, Level, RunNote};
 
 use super::*;
 
@@ -69,7 +69,8 @@ tags:
 info: { titel: d }
 ";
     let texts = [Text::new(&File::new("a.yaml", source))];
-    let line = |note: &str| ignored_key::find(&[note.into()], &texts).map(|it| it.number);
+    let line =
+        |note: &str| ignored_key::find(&[RunNote::Remark(note.into())], &texts).map(|it| it.number);
 
     assert_eq!(line("a.yaml: The tests ignore `tags.name`."), Some(5));
     assert_eq!(line("a.yaml: The tests ignore `info.titel`."), Some(6));

@@ -1,10 +1,11 @@
 //! Decides which of rustc's warnings may explain a failed test.
 
 use backlings_course::File;
-use backlings_judge::{Diagnostic, Trace, TraceKind};
+use backlings_judge::Diagnostic;
 use console::strip_ansi_codes;
 
 use super::frame_at;
+use crate::{Trace, TraceKind};
 
 /// The titles of the warnings that tend to mean a bug, as opposed to clutter such as an unused import.
 const SUSPICIOUS_WARNINGS: [&str; 6] = [

@@ -2,7 +2,9 @@
 //! algorithm fails the same test with the same message, and so does every service that loses data.
 
 use backlings_course::ExpectedFailure;
-use backlings_judge::{Certainty, Failure, FailureKind, Verdict, hashing};
+use backlings_judge::{Failure, FailureKind, Verdict, hashing};
+
+use crate::Certainty;
 
 /// The kinds of failures that have no result to compare, or only a status.
 const UNSPECIFIC_KINDS: [FailureKind; 6] = [

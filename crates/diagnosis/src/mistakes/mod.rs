@@ -7,11 +7,16 @@ use backlings_base::iter::only;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Course, Exercise, ExpectedFailure, ExpectedFailures, steps};
 use backlings_judge::markers::{PARTIAL_SOLUTION, TODO_PREFIX};
-use backlings_judge::{Certainty, KnownMistake, Request, Sources, Verdict, hashing};
+use backlings_judge::{Request, Sources, Verdict, hashing};
+
+use crate::{Certainty, Explained, KnownMistake};
 
 /// Returns the known mistake that the sources clearly match, if any. A missing or unreadable record
 /// of wrong answers is not the learner's fault, so it yields no hint instead of an error.
-pub(crate) fn recognize_mistake(request: &Request<'_>, verdict: &Verdict) -> Option<KnownMistake> {
+pub(crate) fn recognize_mistake(
+    request: &Request<'_>,
+    verdict: &Explained,
+) -> Option<KnownMistake> {
     let course = request.course;
     let exercise = request.exercise;
     let sources = request.sources;
@@ -129,7 +134,7 @@ fn recognize_first(signatures: &ExpectedFailures, verdict: &Verdict) -> Option<S
 fn recognize_in_record(
     exercise: &Exercise,
     signatures: &ExpectedFailures,
-    verdict: &Verdict,
+    verdict: &Explained,
 ) -> Option<String> {
     let name = recognize(signatures, verdict);
     if name.is_some() || !exercise.varies {
@@ -141,7 +146,7 @@ fn recognize_in_record(
 
 /// Returns the wrong answer that fails mostly like `verdict`. Its hint appears above the first failure,
 /// so it has to fail that test.
-fn recognize_similar<'a>(signatures: &'a ExpectedFailures, verdict: &Verdict) -> Option<&'a str> {
+fn recognize_similar<'a>(signatures: &'a ExpectedFailures, verdict: &Explained) -> Option<&'a str> {
     let name = signatures.recognize_similar(&verdict.failure_summary())?;
     let first = verdict.first_failure()?;
 
@@ -219,10 +224,13 @@ mod tests {
         };
 
         assert_eq!(
-            recognize_similar(&known, &verdict(&["b", "c", "d"])),
+            recognize_similar(&known, &verdict(&["b", "c", "d"]).into()),
             Some("one")
         );
-        assert_eq!(recognize_similar(&known, &verdict(&["a", "b", "c"])), None);
+        assert_eq!(
+            recognize_similar(&known, &verdict(&["a", "b", "c"]).into()),
+            None
+        );
     }
 
     #[test]

@@ -4,15 +4,15 @@ use std::path::Path;
 
 use backlings_base::syntax::{Code, Syntax};
 use backlings_base::text::one_line;
-use backlings_judge::{Certainty, KnownMistake, Verdict};
 
 use crate::project::Project;
+use crate::{Certainty, Explained, KnownMistake};
 
 /// Programs that use whichever Python comes first in `PATH`, unlike `uv run` or a script.
 const PYTHON_PROGRAMS: [&str; 5] = ["python", "fastapi", "flask", "gunicorn", "uvicorn"];
 
 /// Returns a common mistake that the first failure and the project's code both point to.
-pub(crate) fn recognize(project: &Project<'_>, verdict: &Verdict) -> Option<KnownMistake> {
+pub(crate) fn recognize(project: &Project<'_>, verdict: &Explained) -> Option<KnownMistake> {
     let failure = verdict.first_failure()?;
     // Older kits wrap long lines at spaces, which can split a phrase.
     let report = one_line(&failure.details);

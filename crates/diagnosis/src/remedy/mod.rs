@@ -5,10 +5,11 @@ mod handler;
 use backlings_base::syntax::{Code, Syntax};
 use backlings_course::advice::{Evidence, Rank, Remedy, RuleSet};
 use backlings_course::{Course, Exercise, File};
-use backlings_judge::{Diagnostic, Failure, FailureKind, Verdict, VerdictKind};
+use backlings_judge::{Diagnostic, FailureKind, VerdictKind};
 use console::strip_ansi_codes;
 
 use crate::compiler_errors::errors;
+use crate::{Explained, ExplainedFailure};
 
 const FOR_COMPILER_ERRORS: [RuleSet; 3] = [RuleSet::Rustc, RuleSet::Python, RuleSet::Go];
 
@@ -31,7 +32,7 @@ pub(crate) struct Advisor<'a> {
 
 impl Advisor<'_> {
     /// Returns the remedy of the first rule of this rank that matches the verdict.
-    pub(crate) fn remedy(&self, rank: Rank, verdict: &Verdict) -> Option<Remedy> {
+    pub(crate) fn remedy(&self, rank: Rank, verdict: &Explained) -> Option<Remedy> {
         match errors(verdict).next() {
             Some(error) if rank == Rank::Error => self.for_first_error(error, verdict),
             Some(_) => None,
@@ -39,13 +40,13 @@ impl Advisor<'_> {
         }
     }
 
-    fn for_first_error(&self, error: &Diagnostic, verdict: &Verdict) -> Option<Remedy> {
+    fn for_first_error(&self, error: &Diagnostic, verdict: &Explained) -> Option<Remedy> {
         handler::rejected(error)
             .and_then(|path| self.for_rejected_handler(&path, verdict))
             .or_else(|| self.for_compiler_message(&error.rendered))
     }
 
-    fn for_rejected_handler(&self, path: &str, verdict: &Verdict) -> Option<Remedy> {
+    fn for_rejected_handler(&self, path: &str, verdict: &Explained) -> Option<Remedy> {
         if let Some(cause) = handler::check_signature(path, self.files) {
             return self.for_compiler_message(cause);
         }
@@ -80,7 +81,7 @@ impl Advisor<'_> {
     }
 
     /// Gathers the evidence about the first failure, and about a project that ran out of time.
-    fn failure_evidence(&self, verdict: &Verdict) -> Option<Evidence<'_>> {
+    fn failure_evidence(&self, verdict: &Explained) -> Option<Evidence<'_>> {
         let failure = verdict.first_failure().filter(|it| !it.is_todo());
         let evidence = failure.map(|failure| self.evidence_of(failure));
 
@@ -97,7 +98,7 @@ impl Advisor<'_> {
         }
     }
 
-    fn evidence_of(&self, failure: &Failure) -> Evidence<'_> {
+    fn evidence_of(&self, failure: &ExplainedFailure) -> Evidence<'_> {
         let summary = failure.trace.as_ref().map_or("", |trace| &trace.summary);
         let error = format!("{}\n{summary}", failure.message);
         let details = format!("{}\n{}", failure.details, failure.output);
@@ -107,7 +108,7 @@ impl Advisor<'_> {
     }
 
     /// Returns the learner's line of code that a failure points to.
-    fn failing_line(&self, failure: &Failure) -> Option<Code> {
+    fn failing_line(&self, failure: &ExplainedFailure) -> Option<Code> {
         let location = failure.learner_location()?;
         let name = location.path_from(&self.exercise.code_dir())?;
 

@@ -1,8 +1,7 @@
 //! Chooses among the errors in a program's output.
 
-use backlings_judge::{Trace, TraceKind};
-
 use super::learner_code::{Culprit, SourceLine};
+use crate::{Trace, TraceKind};
 
 const MAX_SUMMARY_CHARS: usize = 500;
 

@@ -4,9 +4,10 @@ use std::borrow::Cow;
 
 use backlings_base::text::indentation;
 use backlings_judge::source_lines::{code, loop_keyword};
-use backlings_judge::{Frame, Location, Request, Stack, Trace, TraceKind};
+use backlings_judge::{Location, Request, Stack};
 
 use super::LearnerCode;
+use crate::{Frame, Trace, TraceKind};
 
 pub(crate) const STOPPED_IN_LOOP: &str = "Your code was stopped in this loop:";
 

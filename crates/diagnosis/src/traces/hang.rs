@@ -2,9 +2,10 @@
 //!
 //! A healthy service also has threads that wait, such as its accept loop and its timers.
 
-use backlings_judge::{CpuUse, Trace, TraceKind};
+use backlings_judge::CpuUse;
 
 use super::learner_code::{LearnerCode, SourceLine, parse};
+use crate::{Trace, TraceKind};
 
 /// The most stacks that are read from one dump.
 pub(super) const MAX_STACKS: usize = 256;

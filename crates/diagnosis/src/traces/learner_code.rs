@@ -7,8 +7,9 @@ use std::path::Path;
 use backlings_base::iter::only;
 use backlings_base::syntax::{Code, Syntax};
 use backlings_course::File;
-use backlings_judge::{Frame, Location};
+use backlings_judge::Location;
 
+use crate::Frame;
 use crate::project::Project;
 use crate::starting_code::StartingCode;
 

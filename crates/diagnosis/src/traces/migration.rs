@@ -1,9 +1,9 @@
 //! Finds the SQL file behind a failed migration, whose stack trace only has the code that runs it.
 
 use backlings_base::iter::only;
-use backlings_judge::{Trace, TraceKind};
 
 use super::learner_code::{LearnerCode, SourceLine, parse};
+use crate::{Trace, TraceKind};
 
 /// How the errors of Python's database drivers start.
 const DRIVER_ERRORS: [&str; 2] = ["sqlite3.", "psycopg.errors."];

@@ -19,10 +19,12 @@ mod structured;
 #[cfg(test)]
 mod tests;
 
-use backlings_judge::{CpuUse, Trace};
+use backlings_judge::CpuUse;
 
 pub(crate) use hang::without_stacks;
 use learner_code::LearnerCode;
+
+use crate::Trace;
 
 /// How much is read at each end of the output.
 const KEPT_BYTES: usize = 128 << 10;

@@ -3,11 +3,10 @@
 //! A stack trace lists its innermost frame next to the error: above it in Python, and below it in
 //! other languages. So the learner's line is the closest one that belongs to the same message.
 
-use backlings_judge::Trace;
-
 use super::error::Reported;
 use super::learner_code::{LearnerCode, SourceLine};
 use super::{log_line, structured};
+use crate::Trace;
 
 /// Older lines are unlikely to be about the failure.
 const RECENT_LINES: usize = 20;

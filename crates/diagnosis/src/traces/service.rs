@@ -1,11 +1,10 @@
 //! Reads the log and the stacks in the report of a stage's failure.
 
-use backlings_judge::{
-    CpuUse, Failure, FailureKind, Section, SectionFacts, SectionKind, Trace, Wait,
-};
+use backlings_judge::{CpuUse, Failure, FailureKind, Section, SectionFacts, SectionKind, Wait};
 
 use super::{LearnerCode, Output, migration, without_stacks};
 use crate::project::Project;
+use crate::{ExplainedFailure, Trace};
 
 /// How much of a log the details keep, once the error has been found.
 const FIRST_LINES: usize = 15;
@@ -30,9 +29,9 @@ const OTHER_CONNECTION_NOTE: &str =
     "The logged error may come from a connection that sent nothing, such as the readiness check.";
 
 /// Fills in the failure's trace, and shortens its details to what a person would read.
-pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
+pub(crate) fn interpret(explained: &mut ExplainedFailure, project: &Project<'_>) {
     let code = LearnerCode::of_project(project);
-    let report = Report::new(failure, &code, project.config.uses_cargo());
+    let report = Report::new(explained, &code, project.config.uses_cargo());
 
     let mut trace = report.trace();
     if let Some(trace) = &mut trace {
@@ -48,17 +47,14 @@ pub(crate) fn interpret(failure: &mut Failure, project: &Project<'_>) {
         sections.insert(0, note);
     }
 
-    failure.set_sections(&sections);
-    failure.trace = trace.map(Box::new);
+    explained.failure.set_sections(&sections);
+    explained.trace = trace;
 }
 
-/// Fills in where the service is while a test waits for it.
-pub(crate) fn interpret_wait(wait: &mut Wait, project: &Project<'_>) {
-    let (Some(cpu), Some(stacks)) = (wait.cpu_use, wait.stacks.take()) else {
-        return;
-    };
+/// Returns where the service is while a test waits for it.
+pub(crate) fn of_wait(wait: &Wait, project: &Project<'_>) -> Option<Trace> {
     let code = LearnerCode::of_project(project);
-    wait.trace = Output::new(&stacks, &code).hang(cpu);
+    Output::new(wait.stacks.as_ref()?, &code).hang(wait.cpu_use?)
 }
 
 struct Report<'a> {

@@ -5,9 +5,9 @@ use std::path::Path;
 
 use backlings_course::File;
 use backlings_judge::CpuUse;
-use backlings_judge::Trace;
 
 use super::{LearnerCode, Output};
+use crate::Trace;
 use crate::starting_code::StartingCode;
 
 fn sample(name: &str) -> String {

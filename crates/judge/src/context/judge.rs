@@ -147,6 +147,11 @@ impl Judge {
         Self { invocation, ..self }
     }
 
+    /// Returns the only seed that randomized tests run with, if there is one.
+    pub fn seed(&self) -> Option<u64> {
+        self.seed
+    }
+
     /// Makes randomized tests run only the case with this seed.
     #[must_use]
     pub fn with_seed(self, seed: Option<u64>) -> Self {

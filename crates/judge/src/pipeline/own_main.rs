@@ -9,9 +9,8 @@ use backlings_course::{Course, Exercise, ExerciseKind, File, Runner, go};
 use super::rerun::hangs;
 use crate::cache::{BINARIES, STAGE};
 use crate::context::plan::COMPLETE;
-use crate::runner::PRINTED_TOO_MUCH;
 use crate::sources::source_lines;
-use crate::{Request, Sources, TestFilter, TestPlan, Verdict, VerdictKind, cleanup};
+use crate::{Request, RunNote, Sources, TestFilter, TestPlan, Verdict, VerdictKind, cleanup};
 
 const RUST_TEST: &str = "#[test]
 fn main() -> impl std::process::Termination {
@@ -77,8 +76,6 @@ pub struct MainRun {
     pub output: String,
     /// How it ended. A pass only means that it returned, so this must never be recorded.
     pub ending: Verdict,
-    /// The explanation of a write that was blocked, once the `diagnosis` crate has added it.
-    pub blocked_write: Option<String>,
 }
 
 impl Request<'_> {
@@ -98,7 +95,7 @@ impl Request<'_> {
 
         let mut ending = request.judge_repeatedly(1)?.remove(0);
         ending.rerun.hang = hangs::locate(&request, &ending)?;
-        if ending.notes.iter().any(|note| note == PRINTED_TOO_MUCH) {
+        if ending.notes.contains(&RunNote::PrintedTooMuch) {
             ending.kind = VerdictKind::TooMuchOutput { test: None };
         }
         cleanup::remove_file(&judge.cache.join(BINARIES).join(&self.exercise.name));
@@ -120,7 +117,6 @@ impl Request<'_> {
         Ok(MainRun {
             output: parts.join("\n").replace(&staged_root, &root),
             ending,
-            blocked_write: None,
         })
     }
 

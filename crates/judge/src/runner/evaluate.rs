@@ -4,14 +4,11 @@ use std::mem::take;
 
 use backlings_course::{Exercise, ExerciseKind, Runner};
 
+use super::failure;
 use super::results::{MAX_SIMULATOR_NOTES, Results};
-use super::{PRINTED_TOO_MUCH, failure};
 use crate::context::plan::TestPlan;
 use crate::toolchains::rust::libtest::report::TestResult;
-use crate::{Failure, TestOutput, Verdict, VerdictKind};
-
-const NOT_JUDGED: &str =
-    "The simulator couldn't judge this file, so this run doesn't count as a failed attempt.";
+use crate::{Failure, RunNote, TestOutput, Verdict, VerdictKind};
 
 impl Verdict {
     /// Fills in the verdict from the results of a run. `expected` holds libtest's names for the
@@ -42,7 +39,7 @@ impl Verdict {
 
         if self.hit_simulator_limit() {
             // A small screen keeps the first note.
-            self.notes.insert(0, NOT_JUDGED.into());
+            self.notes.insert(0, RunNote::NotJudged);
         }
         if results.stopped {
             let unfinished = selected
@@ -71,20 +68,13 @@ impl Verdict {
             .collect();
 
         if results.printed_too_much {
-            self.notes.push(PRINTED_TOO_MUCH.into());
+            self.notes.push(RunNote::PrintedTooMuch);
         }
-        let simulator_notes = results.kit.notes.iter().take(MAX_SIMULATOR_NOTES);
+        let simulator_notes = results.kit.notes.values().take(MAX_SIMULATOR_NOTES);
         self.notes.extend(simulator_notes.cloned());
 
         if results.left_behind > 0 {
-            let processes = if results.left_behind == 1 {
-                "a process"
-            } else {
-                "processes"
-            };
-            self.notes.push(format!(
-                "The tests left {processes} running, which backlings killed."
-            ));
+            self.notes.push(RunNote::LeftRunning(results.left_behind));
         }
     }
 

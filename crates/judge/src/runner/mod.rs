@@ -39,9 +39,6 @@ use results::{KEEP, Run};
 
 /// A run is killed after this many bytes of output.
 const MAX_OUTPUT: u64 = 16 << 20;
-/// The note for tests that only pass if their output isn't collected.
-pub(crate) const PRINTED_TOO_MUCH: &str =
-    "The tests printed too much for all of their output to be shown.";
 /// The largest file that a test may write.
 const MAX_FILE_SIZE: u64 = 256 << 20;
 

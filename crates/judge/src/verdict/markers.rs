@@ -9,7 +9,7 @@
 
 // Unfinished code
 
-/// Starts the panic message of `todo!`. `learner-files` and `shellbed` write it for an unfinished
+/// Starts the panic message of `todo!`. `learner-files` and `bash-runner` write it for an unfinished
 /// file, and `driver` adds it for Python and Go. Such a failure is shown as a step to implement,
 /// not as a mistake.
 pub const TODO_PREFIX: &str = "not yet implemented";
@@ -38,7 +38,7 @@ pub const GROWS_TOO_FAST: &str = "The time grows too fast.";
 /// may just be slow.
 pub const INFINITE_LOOP: &str = "Is there an infinite loop?";
 
-/// Appears in `simkit`'s message when a simulator can't run a file that may be valid. The screen prefers
+/// Appears in `sim-common`'s message when a simulator can't run a file that may be valid. The screen prefers
 /// that advice to the simulated result.
 pub const SIMULATOR_LIMITATION: &str = "This is a limitation of the simulator";
 
@@ -55,22 +55,7 @@ pub const SCENARIO_HEADING: &str = "To see the evidence for this test, run:\n";
 /// Starts the note with which `backlings-capacity` sums up a design that passes.
 pub const DESIGN_SUMMARY: &str = "The design meets every target";
 
-/// Starts the note in which `learner-tests` reports a performance ticket's figures, also with a pass.
-pub const MEASUREMENT: &str = "Measured: ";
-
 // What some exercises' own tests write
-
-/// Follows the input, and starts the expected value.
-pub const OWN_EXPECTED: &str = "\nexpected: ";
-
-/// Starts the actual value, after [`OWN_EXPECTED`].
-pub const OWN_ACTUAL: &str = "\nactual: ";
-
-/// Starts a line that names the input, after a panic's message.
-pub const OWN_INPUT: &str = "\nwhile testing: ";
-
-/// Appear when code exceeds a limit on its work.
-pub const OWN_LIMITS: [&str; 2] = ["operations on elements", "exceeded the limit of "];
 
 /// Precedes the expected value in a message of one line.
 pub const INLINE_EXPECTED: &str = "expected ";

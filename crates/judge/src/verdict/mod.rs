@@ -2,13 +2,12 @@
 
 pub(crate) mod environment_error;
 pub(crate) mod evidence;
-pub(crate) mod explanation;
 pub(crate) mod facts;
-pub(crate) mod failure_order;
 pub(crate) mod filter;
 pub mod hashing;
 pub(crate) mod location;
 pub mod markers;
+pub(crate) mod note;
 pub(crate) mod parts;
 pub(crate) mod sections;
 pub(crate) mod sources;
@@ -21,13 +20,13 @@ use std::time::Duration;
 use backlings_course::{ContentHash, ExpectedFailure, Parts, Runner, VerdictName};
 
 use evidence::{Rerun, Stack};
-use explanation::{Frame, KnownMistake, RuleReference, Trace};
 use facts::{Facts, FailureKind};
 use filter::TestFilter;
 use location::Location;
+use note::RunNote;
 use sources::Sources;
 
-/// The result of judging one set of sources.
+/// The result of judging one set of sources. No other crate changes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
     /// The exercise's name.
@@ -71,14 +70,10 @@ pub struct Verdict {
     pub diagnostics: Vec<Diagnostic>,
     /// What the judge found out about a test that exceeded a limit.
     pub rerun: Rerun,
-    /// The known mistake that the sources clearly match, if any.
-    pub known_mistake: Option<KnownMistake>,
-    /// How to fix the first compiler error or failure, if the course has advice for it.
-    pub remedy: Option<String>,
     /// The URLs of the servers and the paths of the tools that a lab's tests used.
     pub lab_variables: Vec<LabVariable>,
-    /// Additional notes to show the learner.
-    pub notes: Vec<String>,
+    /// What else the learner should know about the run.
+    pub notes: Vec<RunNote>,
     /// Output that libtest did not capture, possibly truncated.
     pub output: String,
     /// The wall-clock time spent compiling.
@@ -246,6 +241,23 @@ impl Verdict {
         self.diagnostics.clear();
     }
 
+    /// Returns the verdict of a run with only some of these tests.
+    #[must_use]
+    pub fn only(&self, is_kept: impl Fn(&String) -> bool) -> Self {
+        let mut verdict = self.clone();
+        verdict.expected.retain(&is_kept);
+        verdict.passed.retain(&is_kept);
+        verdict.failures.retain(|failure| is_kept(&failure.test));
+        verdict
+    }
+
+    /// Returns the failure to look into. Unfinished code comes last.
+    pub(crate) fn first_failure(&self) -> Option<&Failure> {
+        let is_shown = |failure: &Failure| self.first_shown.as_ref() == Some(&failure.test);
+        let failures = self.current_failures();
+        failures.min_by_key(|failure| (!is_shown(failure), failure.is_todo()))
+    }
+
     /// Summarizes how the sources failed, for comparison with the expected failures of wrong
     /// answers.
     pub fn failure_summary(&self) -> ExpectedFailure {
@@ -336,21 +348,9 @@ pub struct Failure {
     pub facts: Box<Facts>,
     /// What a Python or Go driver reported about the learner's code.
     pub stack: Option<Box<Stack>>,
-    /// The error or the hang in the learner's code, once the failure has been explained.
-    pub trace: Option<Box<Trace>>,
-    /// The rules that the test checks, once the failure has been explained.
-    pub rules: Option<Box<RuleReference>>,
 }
 
 impl Failure {
-    /// Returns the line of the learner's code that the trace names, or else where the test failed,
-    /// unless that is inside the kit.
-    pub fn learner_location(&self) -> Option<Location> {
-        let frame = self.trace.as_ref().and_then(|trace| trace.frame.as_ref());
-        let reported = self.location.clone().filter(|it| !it.is_in_library());
-        frame.map(Frame::location).or(reported)
-    }
-
     /// Returns whether the test failed because it reached a `todo!`.
     pub fn is_todo(&self) -> bool {
         self.message.starts_with(markers::TODO_PREFIX)
@@ -376,6 +376,12 @@ impl Failure {
     /// Returns the input that the test was checking, such as `max_area([])`, if it reported one.
     pub fn context(&self) -> Option<&str> {
         self.facts.input.as_deref().filter(|it| !it.is_empty())
+    }
+}
+
+impl AsRef<Self> for Failure {
+    fn as_ref(&self) -> &Self {
+        self
     }
 }
 

@@ -25,37 +25,41 @@ impl Verdict {
 
     /// Returns the number of the first part that doesn't pass, if all tests were meant to run.
     pub fn failing_part(&self) -> Option<usize> {
+        self.failing_part_after(self.parts_passed_before)
+    }
+
+    /// Like [`Self::failing_part`], if the learner had passed this many parts before the run.
+    pub fn failing_part_after(&self, passed_before: usize) -> Option<usize> {
         if self.parts.is_empty() || self.filter.is_some() || !self.counts() {
             return None;
         }
         // Like a compiler error, this says nothing about the parts that have passed.
-        if self.parts_passed_before > 0 && self.fails_to_start() {
+        if passed_before > 0 && self.fails_to_start() {
             return None;
         }
 
-        let open = self.expected.iter().filter(|it| !self.is_passing(it));
+        let is_open =
+            |test: &&String| !self.passed.contains(test) && !self.is_presumed(test, passed_before);
+        let open = self.expected.iter().filter(is_open);
         open.filter_map(|test| self.part_of(test)).min()
     }
 
     /// Returns the tests that have passed, and those that only have no result because another part's
     /// failure ended the run, although their own part has passed before.
     pub fn presumed_passing(&self) -> Vec<String> {
-        let presumed = self.expected.iter().filter(|it| self.is_presumed(it));
+        let is_presumed = |test: &&String| self.is_presumed(test, self.parts_passed_before);
+        let presumed = self.expected.iter().filter(is_presumed);
         self.passed.iter().chain(presumed).cloned().collect()
     }
 
-    fn is_passing(&self, test: &String) -> bool {
-        self.passed.contains(test) || self.is_presumed(test)
-    }
-
-    fn is_presumed(&self, test: &String) -> bool {
+    fn is_presumed(&self, test: &String, passed_before: usize) -> bool {
         if self.kind != VerdictKind::TestsFailed || self.passed.contains(test) {
             return false;
         }
 
         let failed = self.failures.iter().filter_map(|it| self.part_of(&it.test));
         match (self.part_of(test), failed.min()) {
-            (Some(part), Some(failed)) => part < failed && part <= self.parts_passed_before,
+            (Some(part), Some(failed)) => part < failed && part <= passed_before,
             _ => false,
         }
     }
@@ -65,20 +69,23 @@ impl Verdict {
         self.failing_part().map(|number| number - 1)
     }
 
-    /// Returns the number of the [failing](Self::failing_part) part if it has passed before.
-    pub fn broken_part(&self) -> Option<usize> {
-        self.failing_part()
-            .filter(|&number| number <= self.parts_passed_before)
-    }
-
     /// Returns the failures to work on now, which leaves out those of the later parts.
     pub fn current_failures(&self) -> impl Iterator<Item = &Failure> {
-        let part = |failure: &Failure| self.part_of(&failure.test);
+        self.current_among(&self.failures)
+    }
+
+    /// Like [`Self::current_failures`], for another list of this run's failures.
+    pub fn current_among<'a, F: AsRef<Failure>>(
+        &self,
+        failures: &'a [F],
+    ) -> impl Iterator<Item = &'a F> {
+        let part = |failure: &F| self.part_of(&failure.as_ref().test);
         // This is after the failing part if a later test's timeout stopped the run.
-        let first = self.failures.iter().filter_map(part).min();
+        let first = failures.iter().filter_map(part).min();
         let shows_all = self.failing_part().is_none();
-        let failures = self.failures.iter();
-        failures.filter(move |failure| shows_all || part(failure) <= first)
+        failures
+            .iter()
+            .filter(move |failure| shows_all || part(failure) <= first)
     }
 }
 
@@ -107,7 +114,7 @@ mod tests {
                 failures: vec![failure],
                 ..Verdict::default()
             };
-            assert_eq!(verdict.broken_part(), broken_part, "{kind:?}");
+            assert_eq!(verdict.failing_part(), broken_part, "{kind:?}");
         }
     }
 
@@ -127,7 +134,6 @@ mod tests {
         };
 
         assert_eq!(verdict.failing_part(), Some(2));
-        assert_eq!(verdict.broken_part(), None);
         assert_eq!(verdict.presumed_passing(), ["a"]);
 
         let first_attempt = Verdict {

@@ -63,16 +63,6 @@ pub enum JudgeStep {
     PartPassed(Box<Verdict>),
 }
 
-impl JudgeStep {
-    /// Returns whether this is news about the tests, which go on as before.
-    pub fn is_finding(&self) -> bool {
-        matches!(
-            self,
-            Self::Failed(_) | Self::TestWaiting(_) | Self::OpenPartPassed(_)
-        )
-    }
-}
-
 /// What needs the dependencies that are being built. A stage waits for both kinds in turn.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dependent {

@@ -4,8 +4,6 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
-use super::explanation::Trace;
-
 /// A wait that has lasted long enough for the learner to wonder.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Wait {
@@ -20,8 +18,6 @@ pub struct Wait {
     pub cpu_use: Option<CpuUse>,
     /// The stacks that the learner's program printed on request.
     pub stacks: Option<String>,
-    /// Where the learner's code is, once the wait has been explained.
-    pub trace: Option<Trace>,
 }
 
 /// Whether a service that a test waits for is using the CPU.

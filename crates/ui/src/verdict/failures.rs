@@ -1,7 +1,8 @@
 //! Renders failed tests and unimplemented steps.
 
 use backlings_base::text::{self, count};
-use backlings_judge::{Failure, Location};
+use backlings_diagnosis::ExplainedFailure;
+use backlings_judge::Location;
 
 use super::rows::{Ranking, Row, Tier, demote_after, join, ranked};
 use super::wrapping::Format;
@@ -17,7 +18,7 @@ const ERROR_ROWS: usize = 3;
 /// Renders a single failure, while the other tests are still running. With a `height`, it is shortened
 /// to fit.
 pub fn failure(
-    failure: &Failure,
+    failure: &ExplainedFailure,
     width: usize,
     height: Option<usize>,
     style: &Style,
@@ -43,7 +44,7 @@ pub(super) fn title(mark: Mark, test: &str, style: &Style) -> String {
 
 /// Renders one or more tests that failed with the same message.
 pub(super) fn failure_rows(
-    failures: &[&Failure],
+    failures: &[&ExplainedFailure],
     small_inputs_pass: bool,
     format: Format<'_>,
 ) -> Vec<Row> {
@@ -93,7 +94,7 @@ pub(super) fn failure_rows(
 }
 
 /// Names the first `max_names` tests and counts the others.
-fn name_rows(failures: &[&Failure], max_names: usize, format: Format<'_>) -> Vec<Row> {
+fn name_rows(failures: &[&ExplainedFailure], max_names: usize, format: Format<'_>) -> Vec<Row> {
     let mut rows = Vec::new();
     for failure in failures.iter().take(max_names) {
         let rank = if rows.is_empty() {
@@ -114,7 +115,7 @@ fn name_rows(failures: &[&Failure], max_names: usize, format: Format<'_>) -> Vec
 }
 
 /// Renders what the tests printed. The brief view only has room for one of them.
-fn output_rows(failures: &[&Failure], format: Format<'_>) -> Vec<Row> {
+fn output_rows(failures: &[&ExplainedFailure], format: Format<'_>) -> Vec<Row> {
     let with_output = failures
         .iter()
         .filter(|failure| !failure.output.trim().is_empty());
@@ -151,7 +152,7 @@ fn message_lines<'a>(message: &'a str, style: &'a Style) -> impl Iterator<Item =
 }
 
 /// Renders the exception, the panic or the hang behind a failure, unless its message has it already.
-pub(super) fn error_rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
+pub(super) fn error_rows(failure: &ExplainedFailure, format: Format<'_>) -> Vec<Row> {
     let Some(trace) = &failure.trace else {
         return Vec::new();
     };
@@ -174,7 +175,11 @@ pub(super) fn error_rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
 }
 
 /// Renders an unimplemented step and the tests that it blocks.
-pub(super) fn step_rows(step: &str, failures: &[&Failure], format: Format<'_>) -> Vec<Row> {
+pub(super) fn step_rows(
+    step: &str,
+    failures: &[&ExplainedFailure],
+    format: Format<'_>,
+) -> Vec<Row> {
     let message = match &*plain(step) {
         "" => "TODO: not implemented yet".into(),
         step => format!("TODO: {step}"),
@@ -198,7 +203,7 @@ pub(super) fn step_rows(step: &str, failures: &[&Failure], format: Format<'_>) -
 }
 
 /// Renders where a test failed. The code on that line shares the row if it fits.
-pub(super) fn location(failure: &Failure, format: Format<'_>) -> Vec<Row> {
+pub(super) fn location(failure: &ExplainedFailure, format: Format<'_>) -> Vec<Row> {
     let Some(location) = failure.learner_location() else {
         return Vec::new();
     };
@@ -211,7 +216,7 @@ pub(super) fn location(failure: &Failure, format: Format<'_>) -> Vec<Row> {
         return format.rows(Tier::Extra.at(1), &place);
     }
 
-    let frame = failure.trace.as_ref().and_then(|it| it.frame.as_ref());
+    let frame = failure.frame();
     let code = frame.and_then(|it| sanitize::lines(&it.code, &Style::plain()).next());
     let is_quoted = |code: &String| failure.message.lines().any(|line| line.ends_with(code));
     let Some(code) = code.filter(|code| !failure.is_todo() && !is_quoted(code)) else {

@@ -2,25 +2,20 @@
 
 use backlings_base::text;
 use backlings_diagnosis::{is_suspicious_warning, is_unused_function};
-use backlings_judge::{Diagnostic, Verdict};
+use backlings_judge::Diagnostic;
 
 use super::block::{Block, blocks};
 use super::rows::{Ranking, Row, Tier};
 use super::wrapping::Format;
-use super::{diagnostics, preamble};
+use super::{View, diagnostics, preamble};
 use crate::style::{Mark, Tone};
 
 /// Renders the headline, the advice and as many blocks as fit. If anything is left out, a summary
 /// names it and ends with `more`.
-pub(super) fn lines(
-    verdict: &Verdict,
-    height: usize,
-    more: &str,
-    format: Format<'_>,
-) -> Vec<String> {
-    let mut blocks = blocks(verdict, format);
-    let opening = take_opening(verdict, &mut blocks, format);
-    let fill = |height| fill(&opening, &blocks, height, verdict, format);
+pub(super) fn lines(view: &View<'_>, height: usize, more: &str, format: Format<'_>) -> Vec<String> {
+    let mut blocks = blocks(view, format);
+    let opening = take_opening(view, &mut blocks, format);
+    let fill = |height| fill(&opening, &blocks, height, view, format);
 
     let mut page = fill(height);
     if page.omitted.is_empty() || height <= 1 {
@@ -42,23 +37,23 @@ pub(super) fn lines(
 }
 
 /// Returns the height that shows the advice and the first block in full, along with the summary.
-pub(super) fn min_height(verdict: &Verdict, format: Format<'_>) -> usize {
-    let mut blocks = blocks(verdict, format);
+pub(super) fn min_height(view: &View<'_>, format: Format<'_>) -> usize {
+    let mut blocks = blocks(view, format);
     let summary_rows = usize::from(!blocks.is_empty());
-    take_opening(verdict, &mut blocks, format).wanted_height() + summary_rows
+    take_opening(view, &mut blocks, format).wanted_height() + summary_rows
 }
 
 /// Ranks the headline, the advice and the first block together, because they compete for rows. So
 /// does a warning that may explain a failure. The other blocks stay in `blocks`.
-fn take_opening(verdict: &Verdict, blocks: &mut Vec<Block<'_>>, format: Format<'_>) -> Ranking {
-    let mut rows = preamble::rows(verdict, format);
+fn take_opening(view: &View<'_>, blocks: &mut Vec<Block<'_>>, format: Format<'_>) -> Ranking {
+    let mut rows = preamble::rows(view, format);
     if blocks.is_empty() {
         return Ranking::new(rows);
     }
 
     let first = blocks.remove(0);
     rows.push(Row::new(Tier::Spacing, String::new()));
-    rows.extend(first.rows(verdict, format));
+    rows.extend(first.rows(view, format));
 
     let is_bug = matches!(&first, Block::Failures(group) if !group[0].is_todo());
     let find = |matches: fn(&Diagnostic) -> bool, tier: Tier| {
@@ -90,7 +85,7 @@ fn fill(
     opening: &Ranking,
     later_blocks: &[Block<'_>],
     height: usize,
-    verdict: &Verdict,
+    view: &View<'_>,
     format: Format<'_>,
 ) -> Page {
     let opening_share = opening.wanted_height().min(height);
@@ -98,7 +93,7 @@ fn fill(
 
     let mut shown = Vec::new();
     for block in later_blocks {
-        let rows = Ranking::new(block.rows(verdict, format));
+        let rows = Ranking::new(block.rows(view, format));
         // The block also needs a blank line above it.
         if rows.height(Tier::Input) >= spare {
             break;

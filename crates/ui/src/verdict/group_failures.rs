@@ -1,18 +1,22 @@
 //! Groups failed tests that hit the same `todo!` or have the same failure message.
 
+use backlings_diagnosis::ExplainedFailure;
 use backlings_judge::Failure;
 use backlings_judge::markers::{CASE_LINE, TODO_PREFIX};
 
 /// Groups the failures, in order of first occurrence. If `brief`, it is enough that their messages
 /// only differ in how to reproduce them.
-pub fn group<'a>(
-    failures: impl Iterator<Item = &'a Failure>,
+pub fn group(
+    failures: Vec<&ExplainedFailure>,
     brief: bool,
-) -> Vec<Vec<&'a Failure>> {
-    let mut groups: Vec<Vec<&Failure>> = Vec::new();
+    describes_steps: bool,
+) -> Vec<Vec<&ExplainedFailure>> {
+    let mut groups: Vec<Vec<&ExplainedFailure>> = Vec::new();
     for failure in failures {
-        let is_same = |other: &Failure| match step(failure) {
-            Some(own) => step(other) == Some(own) && other.location == failure.location,
+        let is_same = |other: &Failure| match step(failure, describes_steps) {
+            Some(own) => {
+                step(other, describes_steps) == Some(own) && other.location == failure.location
+            }
             None if failure.message.is_empty() => false,
             None if brief => substance(other).eq(substance(failure)),
             None => other.message == failure.message,
@@ -33,10 +37,14 @@ fn substance(failure: &Failure) -> impl Iterator<Item = &str> {
         .filter(|line| !line.starts_with(CASE_LINE))
 }
 
-/// Returns the `todo!` message if that is what caused the failure.
-pub fn step(failure: &Failure) -> Option<&str> {
+/// Returns the `todo!` message if that is what caused the failure. It is empty unless `is_described`.
+pub fn step(failure: &Failure, is_described: bool) -> Option<&str> {
     let rest = failure.message.strip_prefix(TODO_PREFIX)?;
-    let first = rest.lines().next().unwrap_or_default();
+    let first = rest
+        .lines()
+        .next()
+        .filter(|_| is_described)
+        .unwrap_or_default();
     Some(first.trim_start_matches(':').trim())
 }
 
@@ -44,18 +52,13 @@ pub fn step(failure: &Failure) -> Option<&str> {
 mod tests {
     use super::*;
 
-    fn failure(test: &str, message: &str, location: &str) -> Failure {
-        Failure {
+    fn failure(test: &str, message: &str, location: &str) -> ExplainedFailure {
+        ExplainedFailure::from(Failure {
             test: test.into(),
             message: message.into(),
             location: Some(location.into()),
-            output: String::new(),
-            details: String::new(),
-            stack: None,
-            trace: None,
-            rules: None,
-            facts: Box::default(),
-        }
+            ..Failure::default()
+        })
     }
 
     #[test]
@@ -75,11 +78,11 @@ mod tests {
             failure("h", "", "x.rs:1:1"),
             failure("i", "", "x.rs:1:1"),
         ];
-        let description: Vec<String> = group(failures.iter(), true)
+        let description: Vec<String> = group(Vec::from_iter(&failures), true, true)
             .into_iter()
             .map(|same| {
                 let tests = Vec::from_iter(same.iter().map(|failure| &*failure.test)).join(" ");
-                step(same[0]).map_or(String::new(), |step| format!("{step} <- ")) + &tests
+                step(same[0], true).map_or(String::new(), |step| format!("{step} <- ")) + &tests
             })
             .collect();
         assert_eq!(

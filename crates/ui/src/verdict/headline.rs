@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use backlings_base::text::{self, count};
 use backlings_course::Runner;
-use backlings_judge::{Diagnostic, Level, TimeLimit, Verdict, VerdictKind};
+use backlings_diagnosis::Explained;
+use backlings_judge::{Diagnostic, Level, TimeLimit, VerdictKind};
 
-use super::parts;
+use super::{View, parts};
 use crate::style::{Mark, Style, Tone};
 use crate::{invocation, sanitize};
 
@@ -30,7 +31,8 @@ pub fn part_tests_passed(number: usize, style: &Style) -> String {
 }
 
 /// Renders the outcome as one line, followed by a second line if there is advice.
-pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
+pub fn headline(view: &View<'_>, style: &Style) -> Vec<String> {
+    let verdict = view.verdict;
     if verdict.is_provisional() {
         let noun = if verdict.of_ticket { "ticket" } else { "stage" };
         return vec![own_tests_passed(noun, verdict.own_tests_passed(), style)];
@@ -41,7 +43,7 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
         VerdictKind::Environment { .. } => Mark::Attention,
         _ => Mark::Failed,
     };
-    let (mark, text) = parts::headline(verdict, (usual_mark, outcome(verdict)), style);
+    let (mark, text) = parts::headline(view, (usual_mark, outcome(verdict)), style);
     let tone = match mark {
         Mark::Current => Tone::Info,
         Mark::Passed => Tone::Good,
@@ -53,11 +55,11 @@ pub fn headline(verdict: &Verdict, style: &Style) -> Vec<String> {
     if let Some(advice) = advice(verdict) {
         lines.push(format!("  {advice}"));
     }
-    lines.extend(parts::passed(verdict, style));
+    lines.extend(parts::passed(view, style));
     lines
 }
 
-fn outcome(verdict: &Verdict) -> String {
+fn outcome(verdict: &Explained) -> String {
     let total = verdict.passed.len() + verdict.failures.len() + verdict.unfinished;
     let tests = match verdict.filter {
         Some(_) => count(total, "selected test"),
@@ -103,7 +105,7 @@ fn outcome(verdict: &Verdict) -> String {
 }
 
 /// In a project, Python finds a syntax error in the build command, or else when the service starts.
-fn is_python_load_error(verdict: &Verdict) -> bool {
+fn is_python_load_error(verdict: &Explained) -> bool {
     let is_syntax_error = |text: &str| PYTHON_SYNTAX_ERRORS.iter().any(|it| text.contains(it));
     let is_in_build =
         |it: &Diagnostic| it.rendered.contains(".py") && is_syntax_error(&it.rendered);
@@ -118,7 +120,7 @@ fn is_python_load_error(verdict: &Verdict) -> bool {
         && trace.is_some_and(|it| is_syntax_error(&it.summary))
 }
 
-fn advice(verdict: &Verdict) -> Option<String> {
+fn advice(verdict: &Explained) -> Option<String> {
     match &verdict.kind {
         VerdictKind::TestsFailed if verdict.unfinished > 0 => {
             let unfinished = count(verdict.unfinished, "test");
@@ -191,8 +193,8 @@ fn plain(text: &str) -> String {
 }
 
 /// Returns the headline without its symbol or colors, for use in lists: "2 of 8 tests failed".
-pub fn summary(verdict: &Verdict) -> String {
-    let lines = headline(verdict, &Style::plain());
+pub fn summary(verdict: &Explained) -> String {
+    let lines = headline(&View::of(verdict), &Style::plain());
     let first = lines.first().map_or("", String::as_str);
     first
         .split_once(' ')
@@ -208,7 +210,7 @@ fn limit(time: Duration) -> String {
     }
 }
 
-pub(super) fn errors(verdict: &Verdict) -> usize {
+pub(super) fn errors(verdict: &Explained) -> usize {
     verdict
         .diagnostics
         .iter()

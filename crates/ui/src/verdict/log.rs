@@ -1,7 +1,7 @@
 //! Ranks a service's log, of which the learner's own warning and latest prints matter most.
 
 use backlings_diagnosis::log_line::{announces_address, is_print, is_problem};
-use backlings_judge::{Trace, TraceKind};
+use backlings_diagnosis::{Trace, TraceKind};
 
 use super::output;
 use super::rows::{Row, Tier, distant};

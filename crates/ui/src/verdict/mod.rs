@@ -10,6 +10,7 @@ mod group_failures;
 mod headline;
 mod log;
 mod message;
+mod notes;
 mod output;
 mod parts;
 mod passages;
@@ -19,17 +20,20 @@ mod rows;
 mod snippet;
 mod table;
 mod timeouts;
+mod view;
 mod wait;
 mod wrapping;
 
-use backlings_judge::{Verdict, VerdictKind};
+use backlings_judge::VerdictKind;
 
 use super::style::Style;
 use wrapping::Format;
 
 pub use failures::failure;
 pub use headline::{headline, own_tests_passed, part_tests_passed, summary};
+pub use notes::{file_note, run_note};
 pub use preamble::note_table_rows;
+pub use view::{View, ViewOptions};
 pub use wait::wait;
 
 /// The space available for a verdict.
@@ -54,30 +58,30 @@ impl Viewport {
 
 /// Returns the viewport's height for output that scrolls in a window with this many `rows`. It has room
 /// for every compiler error, or for the first failure and as many others as fit in the window.
-pub fn scrolling_height(verdict: &Verdict, width: Option<usize>, rows: Option<usize>) -> usize {
+pub fn scrolling_height(view: &View<'_>, width: Option<usize>, rows: Option<usize>) -> usize {
     const MIN_ROWS: usize = 20;
     /// The rows for the advice and the shell's prompt that follow.
     const MARGIN: usize = 6;
-    if verdict.kind == VerdictKind::CompileFailed {
+    if view.verdict.kind == VerdictKind::CompileFailed {
         return usize::MAX;
     }
     let room = rows.unwrap_or(0).saturating_sub(MARGIN).max(MIN_ROWS);
-    min_height(verdict, width.unwrap_or(usize::MAX), &Style::plain()).max(room)
+    min_height(view, width.unwrap_or(usize::MAX), &Style::plain()).max(room)
 }
 
 /// Renders the verdict. Lines wider than the viewport are wrapped.
-pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String> {
+pub fn lines(view: &View<'_>, viewport: Viewport, style: &Style) -> Vec<String> {
     let width = viewport.width.unwrap_or(usize::MAX);
     let mut format = Format::brief(width, style);
     let lines = match viewport.height {
-        Some(height) => fit::lines(verdict, height, viewport.more, format),
+        Some(height) => fit::lines(view, height, viewport.more, format),
         None => {
             format.brief = false;
             let texts = |rows: Vec<rows::Row>| rows.into_iter().map(|row| row.text);
-            let mut lines = Vec::from_iter(texts(preamble::rows(verdict, format)));
-            for block in block::blocks(verdict, format) {
+            let mut lines = Vec::from_iter(texts(preamble::rows(view, format)));
+            for block in block::blocks(view, format) {
                 lines.push(String::new());
-                lines.extend(texts(block.rows(verdict, format)));
+                lines.extend(texts(block.rows(view, format)));
             }
             lines
         }
@@ -92,8 +96,8 @@ pub fn lines(verdict: &Verdict, viewport: Viewport, style: &Style) -> Vec<String
 
 /// Returns the height of the smallest viewport that shows the advice and the first error or failure
 /// in full.
-pub fn min_height(verdict: &Verdict, width: usize, style: &Style) -> usize {
-    fit::min_height(verdict, Format::brief(width, style))
+pub fn min_height(view: &View<'_>, width: usize, style: &Style) -> usize {
+    fit::min_height(view, Format::brief(width, style))
 }
 
 #[cfg(test)]

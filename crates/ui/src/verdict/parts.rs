@@ -1,16 +1,18 @@
 //! Describes how far the learner has come in an exercise that has parts.
 
 use backlings_base::text::count;
-use backlings_judge::{Verdict, VerdictKind};
+use backlings_judge::VerdictKind;
 
+use super::View;
 use crate::style::{Mark, Style, Tone};
 
 /// Turns the usual headline into one about the failing part, if there is one.
-pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) -> (Mark, String) {
-    let Some(number) = verdict.failing_part() else {
+pub(super) fn headline(view: &View<'_>, usual: (Mark, String), style: &Style) -> (Mark, String) {
+    let Some(number) = view.failing_part() else {
         return usual;
     };
 
+    let verdict = view.verdict;
     let is_in_part = |test: &str| verdict.part_of(test) == Some(number);
     let test_count = verdict
         .expected
@@ -28,7 +30,7 @@ pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) 
         usual
     } else if failed == 0 {
         (Mark::Failed, "not fully tested".into())
-    } else if verdict.current_failures().all(|it| it.is_todo()) {
+    } else if view.failures().iter().all(|it| it.is_todo()) {
         (Mark::Current, format!("{} to go", count(failed, "test")))
     } else {
         (Mark::Failed, format!("{failed} of {tests} failed"))
@@ -37,7 +39,7 @@ pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) 
     let total = verdict.parts.len();
     let title = &verdict.parts[number - 1].title;
     let dot = style.mark(Mark::Dot);
-    if verdict.broken_part().is_some() {
+    if number <= view.parts_passed_before() {
         let text = format!("Part {number} passed before, but fails now: {title} {dot} {outcome}");
         return (Mark::Failed, text);
     }
@@ -48,8 +50,8 @@ pub(super) fn headline(verdict: &Verdict, usual: (Mark, String), style: &Style) 
 }
 
 /// Renders the line that names the parts before the failing one.
-pub(super) fn passed(verdict: &Verdict, style: &Style) -> Option<String> {
-    let what = match verdict.failing_part()? - 1 {
+pub(super) fn passed(view: &View<'_>, style: &Style) -> Option<String> {
+    let what = match view.failing_part()? - 1 {
         0 => return None,
         1 => "Part 1 passed".into(),
         2 => "Parts 1 and 2 passed".into(),

@@ -1,12 +1,13 @@
 //! Renders what comes before a verdict's blocks: the headline, the remedy, the likely cause and the
 //! notes.
 
-use backlings_judge::{Certainty, Verdict, VerdictKind};
+use backlings_diagnosis::Certainty;
+use backlings_judge::VerdictKind;
 
 use super::headline::headline;
 use super::rows::{Link, Rank, Row, Tier, demote_after, ranked};
 use super::wrapping::Format;
-use super::{message, parts, table};
+use super::{View, message, parts, table};
 use crate::style::{Mark, Style};
 use crate::{invocation, sanitize};
 
@@ -15,13 +16,14 @@ const NOTE_ROWS: usize = 3;
 /// How many rows of a scratch query's result come before the failure's input.
 const TABLE_ROWS: usize = 5;
 
-pub(super) fn rows(verdict: &Verdict, format: Format<'_>) -> Vec<Row> {
-    let mut rows = headline_rows(verdict, format);
+pub(super) fn rows(view: &View<'_>, format: Format<'_>) -> Vec<Row> {
+    let verdict = view.verdict;
+    let mut rows = headline_rows(view, format);
 
-    if let Some(remedy) = &verdict.remedy {
+    if let Some(remedy) = verdict.remedy() {
         rows.extend(sentences(remedy, Tier::Remedy.into(), format));
     }
-    if let Some(known) = &verdict.known_mistake {
+    if let Some(known) = view.known_mistake() {
         let rank = match known.certainty {
             Certainty::Likely => Tier::Remedy.at(2),
             Certainty::Possible | Certainty::RuleOnly => Tier::Input.at(2),
@@ -29,8 +31,8 @@ pub(super) fn rows(verdict: &Verdict, format: Format<'_>) -> Vec<Row> {
         rows.extend(sentences(&known.labeled(), rank, format));
     }
 
-    let has_advice = verdict.remedy.is_some() || verdict.known_mistake.is_some();
-    for (index, note) in verdict.notes.iter().enumerate() {
+    let has_advice = verdict.remedy().is_some() || view.known_mistake().is_some();
+    for (index, note) in view.note_texts().iter().enumerate() {
         let is_main_advice = index == 0 && !has_advice;
         let rank = if verdict.kind == VerdictKind::CompileFailed {
             // The compiler's own labels and suggestions are more specific.
@@ -45,15 +47,15 @@ pub(super) fn rows(verdict: &Verdict, format: Format<'_>) -> Vec<Row> {
     rows
 }
 
-fn headline_rows(verdict: &Verdict, format: Format<'_>) -> Vec<Row> {
-    let passed_parts = parts::passed(verdict, format.style);
+fn headline_rows(view: &View<'_>, format: Format<'_>) -> Vec<Row> {
+    let passed_parts = parts::passed(view, format.style);
 
     let mut rows = Vec::new();
-    for line in headline(verdict, format.style) {
+    for line in headline(view, format.style) {
         let is_progress = passed_parts.as_ref() == Some(&line);
         let tier = if rows.is_empty() {
             Tier::Headline
-        } else if is_progress || verdict.kind == VerdictKind::TestsFailed {
+        } else if is_progress || view.verdict.kind == VerdictKind::TestsFailed {
             // These lines are about the other tests.
             Tier::Detail
         } else {
@@ -72,9 +74,8 @@ fn headline_rows(verdict: &Verdict, format: Format<'_>) -> Vec<Row> {
 }
 
 /// Counts the rows of the tables in the verdict's notes.
-pub fn note_table_rows(verdict: &Verdict) -> usize {
-    verdict
-        .notes
+pub fn note_table_rows(view: &View<'_>) -> usize {
+    view.note_texts()
         .iter()
         .map(|note| table::count_rows(note))
         .sum()

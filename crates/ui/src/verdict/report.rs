@@ -2,7 +2,8 @@
 
 use backlings_base::paths;
 use backlings_base::text::and_list;
-use backlings_judge::{Failure, RuleReference, Section, SectionKind, Trace};
+use backlings_diagnosis::{ExplainedFailure, RuleReference, Trace};
+use backlings_judge::{Section, SectionKind};
 
 use super::passages::{Passage, TRACEBACK, passages};
 use super::rows::{Link, MAX_DISTANCE, Rank, Row, Tier, bind, demote_after, distant, join};
@@ -15,11 +16,11 @@ const INDENT: &str = "              ";
 /// Longer instructions for reproducing a failure would hide the exchange.
 const SHORT_REPLAY_ROWS: usize = 4;
 
-pub(super) fn rows(failure: &Failure, format: Format<'_>) -> Vec<Row> {
+pub(super) fn rows(failure: &ExplainedFailure, format: Format<'_>) -> Vec<Row> {
     let sections = failure.sections();
     let passages = passages(&sections);
     let report = Report {
-        trace: failure.trace.as_deref().filter(|it| !it.summary.is_empty()),
+        trace: failure.trace.as_ref().filter(|it| !it.summary.is_empty()),
         difference: first_difference(&sections),
         has_finding: sections.iter().any(|it| it.is(SectionKind::Finding)),
         has_list: passages.iter().any(|it| matches!(it, Passage::List(_))),

@@ -5,8 +5,9 @@
 
 use std::borrow::Cow;
 
+use backlings_diagnosis::{Explained, ExplainedFailure};
 use backlings_judge::markers::INFINITE_LOOP;
-use backlings_judge::{Failure, FailureKind, Verdict};
+use backlings_judge::{Failure, FailureKind};
 
 const TOO_SLOW: &str = "The input is large and smaller ones pass, so your code is probably too \
     slow. Check its time complexity.";
@@ -27,8 +28,10 @@ enum InputSize {
 
 /// Returns whether the run shows that the code terminates on small inputs. A test that didn't finish
 /// may be stuck in a loop, so those must be the minority.
-pub(super) fn small_inputs_pass(verdict: &Verdict) -> bool {
-    let loops = |failure: &Failure| hit_a_limit(failure) && input_size(failure) != InputSize::Large;
+pub(super) fn small_inputs_pass(verdict: &Explained) -> bool {
+    let loops = |failure: &ExplainedFailure| {
+        hit_a_limit(failure) && input_size(failure) != InputSize::Large
+    };
     verdict.passed.len() > verdict.unfinished && !verdict.failures.iter().any(loops)
 }
 

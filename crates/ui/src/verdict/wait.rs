@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use backlings_judge::{CpuUse, Failure, Wait};
+use backlings_diagnosis::{ExplainedFailure, ExplainedWait};
+use backlings_judge::CpuUse;
 
 use super::failures::{error_rows, location, plain, title};
 use super::rows::{Ranking, Tier};
@@ -11,12 +12,13 @@ use crate::style::{Mark, Style};
 
 /// Renders a wait that ends in `remaining`. With a `height`, it is shortened to fit.
 pub fn wait(
-    wait: &Wait,
+    explained: &ExplainedWait,
     remaining: Duration,
     width: usize,
     height: Option<usize>,
     style: &Style,
 ) -> Vec<String> {
+    let wait = &explained.wait;
     let format = Format::brief(width, style);
     let row = |tier, text: &str| format.rows(tier, &format!("    {text}"));
 
@@ -29,11 +31,9 @@ pub fn wait(
         rows.extend(row(Tier::Cause, &received));
     }
 
-    if let Some(trace) = &wait.trace {
-        let hang = Failure {
-            trace: Some(Box::new(trace.clone())),
-            ..Failure::default()
-        };
+    if explained.trace.is_some() {
+        let mut hang = ExplainedFailure::default();
+        hang.trace.clone_from(&explained.trace);
         rows.extend(error_rows(&hang, format));
         rows.extend(location(&hang, format));
     } else if let Some(cpu_use) = wait.cpu_use {

@@ -73,7 +73,7 @@ fn stage(list: &ExerciseList, exercise: &Exercise, project: &str, progress: &Pro
     let course = list.course();
     let is_this = |stage: &&Exercise| stage.name == exercise.name;
     let all_stages = course.stages(project);
-    let mut own_stages = course.all_stages(project);
+    let mut own_stages = all_stages.clone();
     own_stages.retain(|stage| list.counts(stage));
     let index = own_stages.iter().position(is_this);
 

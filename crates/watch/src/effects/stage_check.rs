@@ -10,7 +10,6 @@ use std::sync::Arc;
 use backlings_base::logging::LogError;
 use backlings_base::supervise::Cancel;
 use backlings_course::{ContentHash, Exercise};
-use backlings_diagnosis::judge_and_explain;
 use backlings_judge::project::has_edits;
 use backlings_judge::{JudgeStep, Sources, Verdict};
 use backlings_study::note::Note;
@@ -24,7 +23,7 @@ use crate::options::Presentation;
 use crate::session::{CheckEvent, Event, Judged, Notice};
 use crate::threads::background::{BackgroundTask, Shared};
 use crate::threads::message::{Message, Report};
-use crate::threads::worker::explained;
+use crate::threads::worker;
 
 /// A check without a result, for example after an edit that was undone, is tried once more.
 const MAX_ATTEMPTS: usize = 2;
@@ -242,18 +241,22 @@ fn check(
     };
 
     let judge = shared.judge.for_run(cancel);
-    let mut verdict =
-        judge_and_explain(&judge, course, stage, &sources, cancel, &mut on_step).ok()?;
-    // The servers stop along with the check.
-    verdict.lab_variables.clear();
+    let verdict = judge
+        .judge(course, stage, &sources, cancel, &mut on_step)
+        .ok()?;
 
     let tested = verdict.updated_sources.as_deref().unwrap_or(&sources);
     if has_edits(&judge, stage, [&sources, tested]) || !is_unedited(shared, stage, &sources) {
         return None;
     }
 
-    let copy = WorkingCopy::new(&shared.workspace, course, stage);
-    Some(explained(copy, verdict, sources))
+    let request = judge.request(course, stage, &sources, cancel);
+    let mut judged = worker::judged(&shared.workspace, &request, verdict);
+    // The servers stop along with the check.
+    judged
+        .notes
+        .retain(|note| !matches!(note, Note::Server(_) | Note::Replica(_)));
+    Some(Arc::new(judged))
 }
 
 fn is_unedited(shared: &Shared, stage: &Exercise, sources: &Sources) -> bool {

@@ -29,7 +29,7 @@ use backlings_ops::serve::{
     temporary_data_dir,
 };
 use backlings_ui::status_line::StepLine;
-use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::verdict::{self, View, Viewport};
 use backlings_ui::{Mark, Style, invocation, output, sanitize};
 use backlings_workspace::{Workspace, files};
 
@@ -510,7 +510,8 @@ impl Session {
             width: output::columns(),
             ..Viewport::UNBOUNDED
         };
-        let lines = verdict::lines(failure, viewport, &self.style);
+        let explained = failure.clone().into();
+        let lines = verdict::lines(&View::of(&explained), viewport, &self.style);
         self.print(&format!("\n{}", lines.join("\n")));
     }
 

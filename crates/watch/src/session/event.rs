@@ -5,13 +5,16 @@ use std::time::Duration;
 
 use backlings_base::logging::Milestone;
 use backlings_course::{ContentHash, Difficulty, Hint, Language};
-use backlings_judge::{JudgeStep, Location, MainRun, OwnMain, Sources, TestPlan, Verdict};
+use backlings_diagnosis::{EarlyResult, Explained, ExplainedMain};
+use backlings_judge::{JudgeStep, Location, OwnMain, Sources, TestPlan, Verdict};
 use backlings_ops::real_tools::Report;
 use backlings_progress::PartNumber;
 use backlings_study::Sequence;
 use backlings_study::agenda::Agenda;
 use backlings_study::interview::ComplexityAnswers;
-use backlings_ui::Size;
+use backlings_study::note::{Audience, Note};
+use backlings_ui::verdict::{View, ViewOptions};
+use backlings_ui::{Size, note};
 use backlings_workspace::judging::Occasion;
 use backlings_workspace::rewind::ResetPreview;
 
@@ -163,9 +166,11 @@ impl Item {
 #[derive(Clone, Debug)]
 pub struct Judged {
     /// The verdict.
-    pub verdict: Verdict,
-    /// Whether one of the verdict's notes tells the learner to press a key.
-    pub names_key: bool,
+    pub verdict: Explained,
+    /// The workspace's notes about it.
+    pub notes: Vec<Note>,
+    /// How the session shows it.
+    pub view_options: ViewOptions,
     /// The sources that were judged.
     pub sources: Sources,
     /// The indices of the hints that are only about finished steps.
@@ -180,13 +185,28 @@ impl Judged {
     /// Wraps the verdict of a run that isn't over, which has no failures to explain yet.
     pub(crate) fn so_far(verdict: Verdict, sources: Sources) -> Self {
         Self {
-            verdict,
-            names_key: false,
+            verdict: verdict.into(),
+            notes: Vec::new(),
+            view_options: ViewOptions::default(),
             sources,
             finished_hints: Vec::new(),
             after: String::new(),
             own_main: OwnMain::Absent,
         }
+    }
+
+    pub(crate) fn view(&self) -> View<'_> {
+        View {
+            verdict: &self.verdict,
+            notes: &self.notes,
+            audience: Audience::Watch,
+            options: self.view_options.clone(),
+        }
+    }
+
+    /// Returns whether one of the notes tells the learner to press a key.
+    pub(crate) fn names_key(&self) -> bool {
+        self.notes.iter().any(note::names_key)
     }
 }
 
@@ -219,6 +239,8 @@ pub enum Event {
     Ask(super::Question),
     /// A run made progress.
     Step(u64, JudgeStep),
+    /// A run has news about its tests.
+    EarlyResult(u64, EarlyResult),
     /// A part has passed in the run with this ID, which continues with the next part.
     PartPassed(u64, Arc<Judged>),
     /// A run finished.
@@ -258,7 +280,7 @@ pub enum Event {
     /// The linter's rendered suggestions for an item that passed.
     Advice(usize, Vec<String>),
     /// The learner's own `main` for an item has ended.
-    MainRan(usize, Arc<MainRun>),
+    MainRan(usize, Arc<ExplainedMain>),
     /// The stored progress changed. Contains the same steps with the latest passes.
     Sequence(Box<Sequence>),
     /// The reset that the learner has asked for would do this.
@@ -316,10 +338,10 @@ impl Event {
                 judged: Some(_), ..
             }
             | Self::StageCheck(CheckEvent::Ended(_)) => Some(Milestone::Verdict),
-            Self::Step(_, JudgeStep::Failed(_) | JudgeStep::TestWaiting(Some(_))) => {
+            Self::EarlyResult(_, EarlyResult::Failed(_) | EarlyResult::TestWaiting(Some(_))) => {
                 Some(Milestone::FailureShown)
             }
-            Self::Step(_, JudgeStep::OpenPartPassed(_)) => Some(Milestone::PartPassShown),
+            Self::EarlyResult(_, EarlyResult::OpenPartPassed(_)) => Some(Milestone::PartPassShown),
             Self::Step(_, JudgeStep::Regressions { done: 0, .. }) => {
                 Some(Milestone::OwnTestsPassed)
             }

@@ -338,7 +338,7 @@ impl Session {
 
         // The failure that the screen shows first has priority.
         for failure in verdict.failures_in_order() {
-            let has_frame = failure.trace.as_ref().is_some_and(|it| it.frame.is_some());
+            let has_frame = failure.frame().is_some();
             if !failure.is_todo()
                 && let Some(location) = failure.learner_location()
                 && (has_frame || self.item().is_cause(&location))

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use backlings_course::{Complexity, MAX_COMPLEXITY_LENGTH, NotationError, Resource};
-use backlings_study::interview::{ComplexityAnswer, ComplexityAnswers, hide_help};
+use backlings_study::interview::{ComplexityAnswer, ComplexityAnswers};
 
 use super::{Effect, End, Event, Notice, Overlay, Question, Session};
 use crate::keybindings::{Action, Key};
@@ -119,7 +119,11 @@ impl Session {
             Event::Judged {
                 judged: Some(judged),
                 ..
-            } => hide_help(&mut Arc::make_mut(judged).verdict),
+            } => {
+                let options = &mut Arc::make_mut(judged).view_options;
+                options.hides_mistake = true;
+                options.hides_steps = true;
+            }
             Event::SavedElsewhere(item) if !self.is_done(&self.items[*item]) => {
                 return self.follow_save(*item);
             }

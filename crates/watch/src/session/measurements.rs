@@ -1,8 +1,7 @@
 //! Compares a performance ticket's figures, such as the load test's score, with the previous ones.
 
 use backlings_course::ContentHash;
-use backlings_judge::Verdict;
-use backlings_judge::markers::MEASUREMENT;
+use backlings_judge::{RunNote, Verdict};
 
 /// The sentences with the figures of the latest code that was measured, and of the code before it.
 #[derive(Clone, Debug, Default)]
@@ -14,7 +13,11 @@ pub(crate) struct Measurements {
 impl Measurements {
     /// Remembers a verdict's figures. Measuring the same code again keeps the previous ones.
     pub(super) fn add(&mut self, verdict: &Verdict) {
-        let Some(note) = verdict.notes.iter().find(|it| it.starts_with(MEASUREMENT)) else {
+        let measurement = verdict.notes.iter().find_map(|note| match note {
+            RunNote::Measurement(text) => Some(text),
+            _ => None,
+        });
+        let Some(note) = measurement else {
             return;
         };
 
@@ -31,20 +34,6 @@ impl Measurements {
         let (_, latest) = self.latest.as_ref()?;
         let compared = self.previous.as_ref().and_then(|it| compare(latest, it));
         Some(compared.unwrap_or_else(|| latest.clone()))
-    }
-
-    /// Returns the verdict with one note about its figures, unless it has none.
-    pub(super) fn annotate(&self, verdict: &Verdict) -> Option<Verdict> {
-        let is_measurement = |note: &String| note.starts_with(MEASUREMENT);
-        let index = verdict.notes.iter().position(is_measurement)?;
-        let note = &verdict.notes[index];
-        let table = &note[note.find('\n').unwrap_or(note.len())..];
-
-        // Each part may have measured the code again.
-        let mut annotated = verdict.clone();
-        annotated.notes.retain(|note| !is_measurement(note));
-        annotated.notes.insert(index, self.sentence()? + table);
-        Some(annotated)
     }
 }
 
@@ -82,7 +71,7 @@ mod tests {
             hash: ContentHash::of([("main.go", code.as_bytes())]),
             notes: notes
                 .iter()
-                .map(|it| format!("{MEASUREMENT}{it}"))
+                .map(|it| RunNote::Measurement(format!("Measured: {it}")))
                 .collect(),
             ..Verdict::default()
         }
@@ -99,8 +88,8 @@ mod tests {
         measurements.add(&twice);
 
         assert_eq!(
-            measurements.annotate(&twice).unwrap().notes,
-            ["Measured: uses 4.8 (was 28.0) times\n| Route |"]
+            measurements.sentence().unwrap(),
+            "Measured: uses 4.8 (was 28.0) times"
         );
     }
 

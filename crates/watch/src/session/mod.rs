@@ -37,7 +37,8 @@ use std::time::Duration;
 
 use backlings_course::Afterword;
 use backlings_course::project::Stack;
-use backlings_judge::{Failure, JudgeStep, Verdict, VerdictKind, Wait};
+use backlings_diagnosis::{ExplainedFailure, ExplainedWait};
+use backlings_judge::{JudgeStep, VerdictKind};
 use backlings_study::Sequence;
 use backlings_study::agenda::{Agenda, MockChoice, Review};
 use backlings_ui::{Size, Style};
@@ -72,9 +73,9 @@ pub(super) enum Work {
         since: Duration,
         step: Option<JudgeStep>,
         /// The first failure of this run, not counting unimplemented steps.
-        failure: Option<Box<Failure>>,
+        failure: Option<Box<ExplainedFailure>>,
         /// What a test is waiting for, and the time at which it gives up.
-        wait: Option<Box<(Wait, Duration)>>,
+        wait: Option<Box<(ExplainedWait, Duration)>>,
         /// A part that has passed in this run, but hasn't been announced yet.
         early_pass: Option<parts::EarlyPass>,
     },
@@ -90,18 +91,13 @@ pub(super) enum Work {
 #[derive(Clone, Debug)]
 pub(super) struct Pass {
     pub(super) item: usize,
-    /// The verdict, without its warnings.
-    pub(super) verdict: Verdict,
-    /// Whether one of the verdict's notes tells the learner to press a key.
-    pub(super) names_key: bool,
+    pub(super) judged: Judged,
     /// The Markdown that says how to see its last part work.
     pub(super) how_to_try: Option<String>,
     /// What the code is built with, which its hints depend on.
     pub(super) stack: Stack,
     /// The exercise's explanation (`after.md`).
     pub(super) after: Afterword,
-    /// The compiler's rendered warnings.
-    pub(super) warnings: Vec<String>,
     /// The linter's rendered suggestions for the learner's solution.
     pub(super) advice: Vec<String>,
     /// The next pending item.
@@ -334,6 +330,7 @@ impl Session {
             Event::Show(source, title) => self.open_pager(source, title),
             Event::OwnChapterShown => self.scroll_to_chapter_section(),
             Event::Step(id, step) => self.step(id, step),
+            Event::EarlyResult(id, result) => self.early_result(id, result),
             Event::PartPassed(id, judged) => self.hold_early_pass(id, judged),
             Event::Judged {
                 id,

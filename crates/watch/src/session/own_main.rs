@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use backlings_course::ContentHash;
-use backlings_judge::{MainRun, OwnMain, VerdictKind};
+use backlings_diagnosis::ExplainedMain;
+use backlings_judge::{OwnMain, VerdictKind};
 
 use super::{Effect, Judged, Session};
 
@@ -13,7 +14,7 @@ pub(crate) struct MainState {
     pub(crate) item: usize,
     hash: ContentHash,
     /// The result, or `None` while it is running.
-    pub(crate) run: Option<Arc<MainRun>>,
+    pub(crate) run: Option<Arc<ExplainedMain>>,
 }
 
 impl Session {
@@ -39,7 +40,7 @@ impl Session {
         Some(Effect::RunMain(item, judged))
     }
 
-    pub(super) fn main_ran(&mut self, item: usize, run: Arc<MainRun>) {
+    pub(super) fn main_ran(&mut self, item: usize, run: Arc<ExplainedMain>) {
         if let Some(main) = &mut self.main
             && main.item == item
             && main.hash == run.ending.hash

@@ -23,7 +23,7 @@ pub(crate) struct EarlyPass {
 
 impl Session {
     fn failing_part(&self) -> Option<usize> {
-        self.current.verdict.as_ref()?.verdict.failing_part()
+        self.current.verdict.as_ref()?.view().failing_part()
     }
 
     /// Returns the number of the part that fails, if that comes before the current one.
@@ -152,12 +152,12 @@ impl Session {
             return;
         };
         let passed = self.passed_parts();
-        if passed.are_all() || judged.verdict.parts_passed_before <= passed.count {
+        if passed.are_all() || judged.view().parts_passed_before() <= passed.count {
             return;
         }
 
         let mut judged = Judged::clone(judged);
-        judged.verdict.parts_passed_before = passed.count;
+        judged.view_options.parts_still_passed = Some(passed.count);
         self.current.verdict = Some(Arc::new(judged));
     }
 

@@ -2,15 +2,32 @@
 
 use std::time::Duration;
 
-use backlings_judge::{Failure, JudgeStep, Wait};
+use backlings_diagnosis::{EarlyResult, ExplainedFailure, ExplainedWait};
+use backlings_judge::JudgeStep;
 
 use super::{Session, Work};
 
 impl Session {
     pub(super) fn step(&mut self, id: u64, new: JudgeStep) {
-        let Work::Judging {
+        if let Work::Judging {
             id: running,
             step,
+            wait,
+            ..
+        } = &mut self.work
+            && *running == id
+        {
+            // A test that was stopped can't say that its wait has ended.
+            if !matches!(new, JudgeStep::Testing { total: 1.., .. }) {
+                *wait = None;
+            }
+            *step = Some(new);
+        }
+    }
+
+    pub(super) fn early_result(&mut self, id: u64, new: EarlyResult) {
+        let Work::Judging {
+            id: running,
             failure,
             wait,
             ..
@@ -23,31 +40,24 @@ impl Session {
         }
 
         match new {
-            JudgeStep::Failed(new) if failure.is_none() && !new.is_todo() => {
+            EarlyResult::Failed(new) if failure.is_none() && !new.is_todo() => {
                 *failure = Some(new);
                 self.withdraw_unconfirmed_part();
                 self.refresh_pager();
             }
-            JudgeStep::Failed(_) => {}
-            JudgeStep::TestWaiting(new) => {
+            EarlyResult::Failed(_) => {}
+            EarlyResult::TestWaiting(new) => {
                 *wait = new.map(|new| {
-                    let deadline = self.now + new.remaining;
+                    let deadline = self.now + new.wait.remaining;
                     Box::new((*new, deadline))
                 });
             }
-            JudgeStep::OpenPartPassed(number) => self.show_unconfirmed_part(number),
-            new => {
-                // A test that was stopped can't say that its wait has ended.
-                if !matches!(new, JudgeStep::Testing { total: 1.., .. }) {
-                    *wait = None;
-                }
-                *step = Some(new);
-            }
+            EarlyResult::OpenPartPassed(number) => self.show_unconfirmed_part(number),
         }
     }
 
     /// Returns the first failure of the run in progress.
-    pub(crate) fn early_failure(&self) -> Option<&Failure> {
+    pub(crate) fn early_failure(&self) -> Option<&ExplainedFailure> {
         match &self.work {
             Work::Judging { failure, .. } => failure.as_deref(),
             _ => None,
@@ -55,7 +65,7 @@ impl Session {
     }
 
     /// Returns what a test is waiting for and for how much longer, unless another one has failed.
-    pub(crate) fn wait(&self) -> Option<(&Wait, Duration)> {
+    pub(crate) fn wait(&self) -> Option<(&ExplainedWait, Duration)> {
         let Work::Judging {
             wait: Some(wait),
             failure: None,

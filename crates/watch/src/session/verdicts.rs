@@ -98,7 +98,7 @@ impl Session {
             return Vec::new();
         }
         self.work = Work::Idle;
-        self.settle_unconfirmed_part(judged.as_ref().map(|it| &it.verdict));
+        self.settle_unconfirmed_part(judged.as_ref().map(|it| &*it.verdict));
         self.refresh_pager();
         let Some(judged) = judged else {
             return Vec::new();
@@ -131,8 +131,8 @@ impl Session {
     /// Shows a verdict for the current exercise, and has it recorded.
     fn accept(&mut self, mut judged: Arc<Judged>) -> Vec<Effect> {
         self.current.measurements.add(&judged.verdict);
-        if let Some(verdict) = self.current.measurements.annotate(&judged.verdict) {
-            Arc::make_mut(&mut judged).verdict = verdict;
+        if let Some(sentence) = self.current.measurements.sentence() {
+            Arc::make_mut(&mut judged).view_options.measurement = Some(sentence);
         }
 
         let item = self.current.item;
@@ -245,8 +245,8 @@ impl Session {
 
     pub(super) fn pass_screen(&self, item: usize, judged: &Judged, is_first_pass: bool) -> Pass {
         // The warnings are only shown on request.
-        let mut verdict = judged.verdict.clone();
-        let warnings = std::mem::take(&mut verdict.diagnostics);
+        let mut judged = judged.clone();
+        judged.view_options.hides_warnings = true;
 
         let last_part = self.current.details.parts.len();
         let how_to_try = if item == self.current.item {
@@ -257,15 +257,10 @@ impl Session {
 
         Pass {
             item,
-            verdict,
-            names_key: judged.names_key,
             how_to_try: how_to_try.map(String::from),
             stack: self.current.details.stack,
             after: Afterword::parse(&judged.after),
-            warnings: warnings
-                .into_iter()
-                .map(|warning| warning.rendered)
-                .collect(),
+            judged,
             advice: Vec::new(),
             next: self.pending_after(item),
             moved: false,

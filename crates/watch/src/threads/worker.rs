@@ -8,15 +8,15 @@ use std::time::Duration;
 use backlings_base::supervise::{Cancel, cores, run_parallel};
 use backlings_base::sync::lock;
 use backlings_course::{Exercise, Runner};
-use backlings_diagnosis::{explain_main, judge_and_explain, relocate_failure};
+use backlings_diagnosis::{EarlyResult, explain_main, explain_step, relocate_failure};
 use backlings_judge::{
-    Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Sources, TestPlan, Unreadable, Verdict,
-    VerdictKind, disk_use, linters, needed_servers,
+    Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Request, Sources, TestPlan, Unreadable,
+    Verdict, VerdictKind, disk_use, linters, needed_servers,
 };
 use backlings_study::note::Audience;
-use backlings_ui::note;
-use backlings_workspace::feedback::Annotations;
-use backlings_workspace::{WorkingCopy, feedback, reading};
+use backlings_ui::verdict::ViewOptions;
+use backlings_workspace::judging::{self, Annotated};
+use backlings_workspace::{WorkingCopy, Workspace, feedback, reading};
 
 use super::background::{BackgroundTask, Shared};
 use super::message::Message;
@@ -202,35 +202,39 @@ impl WorkerThread {
         cancel: &Cancel,
     ) -> Option<Arc<Judged>> {
         let (course, exercise) = self.shared.exercise(item);
-        let copy = WorkingCopy::new(&self.shared.workspace, course, exercise);
+        let judge = self.shared.judge.with_plan(plan);
+        let request = judge.request(course, exercise, &sources, cancel);
 
         let mut last_step: Option<JudgeStep> = None;
-        let mut on_step = |mut step: JudgeStep| {
+        let mut on_step = |step: JudgeStep| {
             if let JudgeStep::PartPassed(verdict) = step {
                 let judged = Judged::so_far(*verdict, sources.clone());
                 return self.shared.send(Message::PartPassed(id, Arc::new(judged)));
             }
-            if let JudgeStep::Failed(failure) = &mut step {
-                relocate_failure(copy.workspace.root(), course, exercise, &sources, failure);
+            if last_step.replace(step.clone()).as_ref() == Some(&step) {
+                return;
             }
-            if last_step.as_ref() != Some(&step) {
-                last_step = Some(step.clone());
-                self.shared.send(Message::Work(Event::Step(id, step)));
-            }
+
+            let event = match explain_step(&request, &step) {
+                Some(EarlyResult::Failed(mut failure)) => {
+                    relocate_failure(&request, &mut failure);
+                    Event::EarlyResult(id, EarlyResult::Failed(failure))
+                }
+                Some(result) => Event::EarlyResult(id, result),
+                None => Event::Step(id, step),
+            };
+            self.shared.send(Message::Work(event));
         };
 
         let name = &exercise.name;
         log::info!("run {id} of {name} started");
-        let judge = self.shared.judge.with_plan(plan);
-        let Ok(verdict) =
-            judge_and_explain(&judge, course, exercise, &sources, cancel, &mut on_step)
-        else {
+        let Ok(verdict) = judge.judge(course, exercise, &sources, cancel, &mut on_step) else {
             log::info!("run {id} of {name} was canceled");
             return None;
         };
 
         log::info!("run {id} of {name} ended: {}", verdict.kind.name());
-        Some(explained(copy, verdict, sources))
+        Some(Arc::new(judged(&self.shared.workspace, &request, verdict)))
     }
 
     /// Builds the dependencies of upcoming exercises while the learner works on this one. Returns once
@@ -309,9 +313,8 @@ impl WorkerThread {
     fn run_main(&self, item: usize, sources: &Sources, cancel: &Cancel) {
         let (course, exercise) = self.shared.exercise(item);
         let request = self.shared.judge.request(course, exercise, sources, cancel);
-        if let Ok(mut run) = request.run_main() {
-            explain_main(&request, &mut run);
-            let event = Event::MainRan(item, Arc::new(run));
+        if let Ok(run) = request.run_main() {
+            let event = Event::MainRan(item, Arc::new(explain_main(&request, run)));
             self.shared.send(Message::Work(event));
         }
     }
@@ -389,25 +392,18 @@ impl WorkerThread {
     }
 }
 
-/// Adds what the session shows with a verdict: notes for the learner, and a pass's explanation.
-pub(crate) fn explained(
-    copy: WorkingCopy<'_>,
-    mut verdict: Verdict,
-    sources: Sources,
-) -> Arc<Judged> {
-    let WorkingCopy {
-        workspace,
+/// Explains a verdict, and gathers what the session shows with it.
+pub(crate) fn judged(workspace: &Workspace, request: &Request<'_>, verdict: Verdict) -> Judged {
+    let Request {
         course,
         exercise,
-    } = copy;
-    let audience = Audience::Watch;
+        sources,
+        ..
+    } = *request;
+    let Annotated { verdict, notes } =
+        judging::annotate(workspace, request, verdict, Some(Audience::Watch));
 
-    let Annotations { notes, error_help } =
-        feedback::annotate(copy, &sources, &mut verdict, audience);
-    let rendered = note::render_all(&notes, error_help.as_ref(), audience);
-    verdict.notes.extend(rendered);
-
-    let finished_hints = feedback::finished_hints(course, exercise, &sources, &verdict);
+    let finished_hints = feedback::finished_hints(course, exercise, sources, &verdict);
     let mut after = String::new();
     if verdict.passed()
         && let Some(variant) = exercise.variant_in(&sources.files)
@@ -415,12 +411,13 @@ pub(crate) fn explained(
         after = reading::afterword(WorkingCopy::new(workspace, course, &variant));
     }
 
-    Arc::new(Judged {
-        names_key: notes.iter().any(note::names_key),
-        own_main: OwnMain::of(course, exercise, &sources),
-        after,
+    Judged {
         verdict,
-        sources,
+        notes,
+        view_options: ViewOptions::default(),
+        sources: sources.clone(),
         finished_hints,
-    })
+        after,
+        own_main: OwnMain::of(course, exercise, sources),
+    }
 }

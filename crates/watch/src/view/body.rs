@@ -6,9 +6,9 @@ use backlings_base::text::{self, count};
 use backlings_course::incident::RUNBOOK;
 use backlings_course::project::PROJECTS;
 use backlings_course::standard_names;
-use backlings_judge::{JudgeStep, Verdict};
+use backlings_judge::JudgeStep;
 use backlings_study::note::{JoinReason, Note, StartingCode};
-use backlings_ui::verdict::{self, Viewport};
+use backlings_ui::verdict::{self, View, Viewport};
 use backlings_ui::{Mark, Style, Tone, agenda, invocation, markdown, sanitize};
 
 use super::key_row::{self, Rows};
@@ -368,7 +368,7 @@ fn with_verdict(session: &Session, mut shown: Rows, rows: usize) -> Rows {
         };
         shown
             .lines
-            .extend(verdict_lines(session, &judged.verdict, viewport));
+            .extend(verdict_lines(session, &judged.view(), viewport));
     } else if session.is_busy() && session.has_statement() {
         let lines = task::with_statement(session, shown, rows);
         return Rows {
@@ -380,13 +380,13 @@ fn with_verdict(session: &Session, mut shown: Rows, rows: usize) -> Rows {
 }
 
 /// Renders a verdict. During a run, it is dimmed so that it isn't mistaken for the result of this save.
-fn verdict_lines(session: &Session, verdict: &Verdict, viewport: Viewport) -> Vec<String> {
+fn verdict_lines(session: &Session, view: &View<'_>, viewport: Viewport) -> Vec<String> {
     let style = &session.style;
     if !session.is_busy() {
-        return verdict::lines(verdict, viewport, style);
+        return verdict::lines(view, viewport, style);
     }
 
-    let stale_lines = verdict::lines(verdict, viewport, &style.without_color());
+    let stale_lines = verdict::lines(view, viewport, &style.without_color());
     Vec::from_iter(stale_lines.iter().map(|line| style.paint(Tone::Dim, line)))
 }
 

@@ -3,7 +3,9 @@
 use backlings_judge::VerdictKind;
 use backlings_ui::Size;
 
-use super::panel_tests::{fail, open_with_statement, server_error, session, sizes, warn};
+use super::panel_tests::{
+    fail, open_with_statement, server_error, server_error_saying, session, sizes, warn,
+};
 use crate::keybindings::Key;
 use crate::session::tests::{TestSession, broken};
 use crate::session::{AgendaPanel, Event};
@@ -23,11 +25,7 @@ fn the_path_the_count_and_the_keys_stay_in_their_rows() {
         |play| drop(play.event(Event::Saved)),
         |play| drop(play.judged(VerdictKind::TestsFailed)),
         |play| fail(play, broken()),
-        |play| {
-            let mut long = server_error();
-            long.failures[0].message = "line\n".repeat(30);
-            fail(play, long);
-        },
+        |play| fail(play, server_error_saying(&"line\n".repeat(30))),
         |play| {
             fail(play, server_error());
             warn(play);

@@ -35,7 +35,10 @@ pub(super) fn line(session: &Session, offers: &[String]) -> Option<String> {
 /// the most useful of the offers.
 pub(super) fn is_taken(session: &Session) -> bool {
     let is_in_notice = session.notice.as_ref().is_some_and(|it| it.names_key);
-    let is_in_pass = session.passed.as_ref().is_some_and(|it| it.names_key);
+    let is_in_pass = session
+        .passed
+        .as_ref()
+        .is_some_and(|it| it.judged.names_key());
 
     session.is_hint_shown()
         || session.overlay.is_some()

@@ -105,7 +105,7 @@ pub(super) fn failure_rows(session: &Session) -> usize {
         return verdict::wait(wait, remaining, width, None, style).len() + STATUS_ROWS;
     }
     match &session.current.verdict {
-        Some(judged) => verdict::min_height(&judged.verdict, width, style),
+        Some(judged) => verdict::min_height(&judged.view(), width, style),
         None => 0,
     }
 }

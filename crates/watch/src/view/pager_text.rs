@@ -54,9 +54,9 @@ fn pass_lines(session: &Session) -> Vec<String> {
     let mut lines = main_details(session);
     lines.extend(pass::verdict_lines(session, pass));
     lines.extend(after_lines(session));
-    for warning in &pass.warnings {
+    for warning in &pass.judged.verdict.diagnostics {
         lines.push(String::new());
-        lines.extend(sanitize::lines(warning.trim_end(), &session.style));
+        lines.extend(sanitize::lines(warning.rendered.trim_end(), &session.style));
     }
     lines
 }
@@ -107,7 +107,7 @@ fn results(session: &Session) -> Vec<String> {
         width: Some(width),
         ..Viewport::UNBOUNDED
     };
-    lines.extend(verdict::lines(&judged.verdict, viewport, style));
+    lines.extend(verdict::lines(&judged.view(), viewport, style));
     lines
 }
 

@@ -1,8 +1,8 @@
 //! Tests for the sizes of an editor's terminal panel, below the code or next to it.
 
-use backlings_judge::{
-    Dependent, Frame, JudgeStep, Section, SectionKind, Trace, TraceKind, Verdict, VerdictKind,
-};
+use backlings_diagnosis::{Explained, Frame, Trace, TraceKind};
+use backlings_judge::{Dependent, JudgeStep, Section, SectionKind, VerdictKind};
+use backlings_study::note::Note;
 use backlings_ui::Size;
 
 use crate::keybindings::Action;
@@ -49,15 +49,19 @@ fn at_every_size(play: &mut TestSession, check: impl Fn(&str, &str)) {
     }
 }
 
-pub(super) fn fail(play: &mut TestSession, verdict: Verdict) {
+pub(super) fn fail(play: &mut TestSession, verdict: impl Into<Explained>) {
     play.judgement(Some(verdict), Some(hash("v")));
 }
 
-pub(super) fn server_error() -> Verdict {
+pub(super) fn server_error() -> Explained {
+    server_error_saying("POST /api/articles returned status 500, but 201 was expected")
+}
+
+pub(super) fn server_error_saying(message: &str) -> Explained {
     let mut failed = verdict(VerdictKind::TestsFailed, "v");
     let failure = &mut failed.failures[0];
     failure.test = "an_article_can_be_created_and_read_back".into();
-    failure.message = "POST /api/articles returned status 500, but 201 was expected".into();
+    failure.message = message.into();
     let request = r#"POST /api/articles
 {"article":{"title":"How to train your dragon","body":"Believe"}}"#;
     let response = r#"500 {"errors":{"body":["internal error"]}}"#;
@@ -75,7 +79,9 @@ POST /api/articles 500"#;
         Section::new(SectionKind::Log, "Log: ", log),
         Section::new(SectionKind::Reproduction, "", commands),
     ]);
-    failure.trace = Some(Box::new(Trace {
+
+    let mut failed = Explained::from(failed);
+    failed.failures[0].trace = Some(Trace {
         kind: TraceKind::Error,
         summary: "sqlite3.OperationalError: no such table: articles".into(),
         frame: Some(Frame {
@@ -83,7 +89,7 @@ POST /api/articles 500"#;
             line: 31,
             code: "db.execute(INSERT, row)".into(),
         }),
-    }));
+    });
     failed
 }
 
@@ -230,10 +236,12 @@ fn at_most_one_row_of_the_body_explains_keys() {
             play.event(Event::Notice(way_back()));
         },
         |play| {
-            let mut passed = verdict(VerdictKind::Passed, "v");
-            passed.notes.push("Press e to use the real tool.".into());
-            play.judgement(Some(passed), None);
-            play.session.passed.as_mut().unwrap().names_key = true;
+            play.judged(VerdictKind::Passed);
+            let notes = &mut play.session.passed.as_mut().unwrap().judged.notes;
+            notes.push(Note::RealCheck {
+                exercise: "a".into(),
+                tools: "Git",
+            });
         },
         |play| {
             open_with_statement(play);

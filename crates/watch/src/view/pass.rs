@@ -55,12 +55,13 @@ pub(super) fn lines(session: &Session, pass: &Pass, rows: usize) -> Vec<String> 
 
 /// Renders the verdict of a pass, without wrapping it.
 pub(super) fn verdict_lines(session: &Session, pass: &Pass) -> Vec<String> {
+    let view = pass.judged.view();
     let viewport = Viewport {
         width: None,
-        height: Some(PASS_ROWS + verdict::note_table_rows(&pass.verdict)),
+        height: Some(PASS_ROWS + verdict::note_table_rows(&view)),
         more: "",
     };
-    verdict::lines(&pass.verdict, viewport, &session.style)
+    verdict::lines(&view, viewport, &session.style)
 }
 
 /// Announces the end of a project while its last stage is being checked. A notice confirms it.
@@ -109,8 +110,9 @@ fn offers(session: &Session, pass: &Pass, explanation: &Preview) -> Vec<String> 
     } else if explanation.rest.is_some() {
         details.push("the rest".into());
     }
-    if !pass.warnings.is_empty() {
-        details.push(count(pass.warnings.len(), "warning"));
+    let warnings = &pass.judged.verdict.diagnostics;
+    if !warnings.is_empty() {
+        details.push(count(warnings.len(), "warning"));
     }
     if !pass.advice.is_empty() {
         details.push(count(pass.advice.len(), "lint suggestion"));

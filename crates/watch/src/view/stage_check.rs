@@ -1,6 +1,6 @@
 //! Renders the check of a waiting stage or ticket.
 
-use backlings_judge::Verdict;
+use backlings_diagnosis::Explained;
 use backlings_ui::{Mark, Style, Tone, sanitize};
 
 use super::layout;
@@ -44,7 +44,7 @@ pub(super) fn failure_line(session: &Session, instruction: &str) -> Option<Strin
 }
 
 /// The test's name comes last, because a narrow terminal cuts off the end.
-pub(super) fn describe_failure(verdict: &Verdict, instruction: &str) -> String {
+pub(super) fn describe_failure(verdict: &Explained, instruction: &str) -> String {
     let outcome = if verdict.counts() {
         "failed its check"
     } else {

@@ -1,6 +1,6 @@
 //! Snapshot and layout tests at various terminal sizes.
 
-use backlings_judge::{JudgeStep, VerdictKind};
+use backlings_judge::{JudgeStep, RunNote, VerdictKind};
 use backlings_ui::Size;
 
 use super::*;
@@ -181,7 +181,7 @@ fn long_messages_are_wrapped_instead_of_truncated() {
 
     let mut play = TestSession::new(&[false, false]);
     let mut passed = verdict(VerdictKind::Passed, "v");
-    passed.notes = vec![message.clone()];
+    passed.notes = vec![RunNote::Remark(message.clone())];
     play.judgement(Some(passed), Some(hash("v")));
     shows_the_fix(play.screen());
 
@@ -327,7 +327,7 @@ fn advice_and_notices_never_cut_off_the_first_error_or_failure() {
         error.diagnostics[0].rendered = "error\n".repeat(4) + &text;
         failure.failures[0].details = text;
         for mut result in [error, failure] {
-            result.notes = vec![long("Advice")];
+            result.notes = vec![RunNote::Remark(long("Advice"))];
             let mut play = TestSession::new(&[false]);
             play.judgement(Some(result), Some(hash("v")));
             play.event(Event::Notice(Notice::warn(long("Notice"))));

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use backlings_base::paths;
-use backlings_judge::{JudgeStep, MainRun};
+use backlings_diagnosis::ExplainedMain;
+use backlings_judge::{JudgeStep, Wait};
 use backlings_study::note::{Audience, Note};
 use backlings_ui::verdict::{self, Viewport};
 use backlings_ui::{Style, markdown, note, output, own_main, sanitize};
@@ -24,7 +25,7 @@ pub(crate) struct Transcript {
     /// The exercise's name and path.
     exercise: (String, String),
     verdict: Option<Arc<Judged>>,
-    main: Option<Arc<MainRun>>,
+    main: Option<Arc<ExplainedMain>>,
     read_error: Option<Notice>,
     /// The rules of the latest part.
     rules: String,
@@ -122,13 +123,11 @@ impl Transcript {
             lines.extend(verdict::failure(failure, width, Some(FAILURE_ROWS), style));
             return lines;
         }
-        if let Some((wait, remaining)) = session.wait()
-            && update(
-                &mut printed.wait,
-                Some((wait.test.clone(), wait.expected.clone())),
-            )
+        if let Some((explained, remaining)) = session.wait()
+            && let Wait { test, expected, .. } = &explained.wait
+            && update(&mut printed.wait, Some((test.clone(), expected.clone())))
         {
-            return verdict::wait(wait, remaining, width, None, style);
+            return verdict::wait(explained, remaining, width, None, style);
         }
 
         // Any other part's pass comes with the next part's rules.
@@ -226,7 +225,7 @@ fn pass_lines(session: &Session, pass: &Pass) -> Vec<String> {
     let name = &session.items[pass.item].name;
 
     let mut lines = pass::verdict_lines(session, pass);
-    if pass.names_key {
+    if pass.judged.names_key() {
         lines.extend(message(NO_KEYS));
     }
     if let Some(how_to_try) = &pass.how_to_try {
@@ -282,16 +281,16 @@ fn result(session: &Session, judged: &Judged) -> Vec<String> {
         return message("Not started.");
     }
 
-    let verdict = &judged.verdict;
+    let view = &judged.view();
     let width = output::columns();
     let viewport = Viewport {
         width,
-        height: Some(verdict::scrolling_height(verdict, width, output::rows())),
+        height: Some(verdict::scrolling_height(view, width, output::rows())),
         more: "use the run command with --all to see everything",
     };
 
-    let mut lines = verdict::lines(verdict, viewport, &session.style);
-    if judged.names_key {
+    let mut lines = verdict::lines(view, viewport, &session.style);
+    if judged.names_key() {
         lines.extend(message(NO_KEYS));
     }
     if let Some(pass) = &session.passed

@@ -225,7 +225,7 @@ pub fn hint_advice(
         return Ok(HintAdvice::default());
     };
     Ok(HintAdvice {
-        for_error: hint_for_error(&exercise.hints, &verdict),
         finished: finished_hints(course, exercise, &sources, &verdict),
+        for_error: hint_for_error(&exercise.hints, &verdict.into()),
     })
 }

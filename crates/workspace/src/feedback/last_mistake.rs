@@ -6,7 +6,8 @@ use std::path::PathBuf;
 
 use backlings_base::fs_util::{read_cache, write_cache};
 use backlings_course::Exercise;
-use backlings_judge::{Certainty, KnownMistake, Sources, Verdict};
+use backlings_diagnosis::{Certainty, Explained, KnownMistake};
+use backlings_judge::Sources;
 use serde::{Deserialize, Serialize};
 
 use crate::{WorkingCopy, Workspace, files};
@@ -85,10 +86,10 @@ fn load_mistakes_for(workspace: &Workspace, exercise: &Exercise) -> Cache {
 }
 
 /// Caches a verdict's known mistake, or clears the entry if it has none.
-pub(crate) fn cache_mistake(workspace: &Workspace, exercise: &Exercise, verdict: &Verdict) {
+pub(crate) fn cache_mistake(workspace: &Workspace, exercise: &Exercise, verdict: &Explained) {
     let mut cache = load_mistakes_for(workspace, exercise);
     let before = cache.remove(&exercise.name);
-    let now = verdict.known_mistake.as_ref().map(|found| CachedMistake {
+    let now = verdict.known_mistake().map(|found| CachedMistake {
         hash: verdict.hash.to_string(),
         name: found.name.clone(),
         hint_shown: false,

@@ -4,14 +4,21 @@ use std::collections::BTreeSet;
 
 use backlings_base::supervise::{Cancel, run_parallel};
 use backlings_course::{Exercise, Runner};
-use backlings_diagnosis::explain;
 use backlings_judge::{Fingerprints, JudgeStep, PassCache, Rechecked, disk_use};
 use backlings_study::labs::SkippedLabs;
-use backlings_study::note::Note;
 
+use super::conclude::{Annotated, conclude};
 use super::provided_files::restore_provided_files;
-use super::record::{Occasion, record};
-use crate::{Context, WorkingCopy, answers, files, setup};
+use crate::{Context, WorkingCopy, files, setup};
+
+/// The result of rechecking an exercise.
+pub enum Checked {
+    /// It hasn't changed since it passed this many tests.
+    Unchanged(usize),
+    Judged(Box<Annotated>),
+    /// The learner's files can't be read, or the course has an error.
+    Error(anyhow::Error),
+}
 
 /// Removes the exercises whose toolchain isn't installed, unless the filters ask for them. Those in
 /// the base language stay, unless the learner prefers another language and has its toolchain.
@@ -48,16 +55,15 @@ pub(super) fn skip_other_toolchains(
 }
 
 /// Skips the exercises that haven't changed since they passed, unless `force` is set. Calls `on_done`
-/// after each exercise, and `render` to add a note to its verdict.
+/// after each exercise.
 pub fn recheck(
     context: &mut Context,
     selected: &[Exercise],
     force: bool,
     workers: usize,
-    render: &dyn Fn(&Note) -> String,
     on_step: &(dyn Fn(JudgeStep) + Sync),
     on_done: &dyn Fn(&Exercise),
-) -> anyhow::Result<Vec<Rechecked>> {
+) -> anyhow::Result<Vec<Checked>> {
     let judge = context.judge()?;
     for exercise in selected {
         judge.compiler_for(&context.course, exercise)?;
@@ -69,11 +75,7 @@ pub fn recheck(
     let mut pass_cache = PassCache::open(&context.workspace.state());
     // The workers read their own copy, because `pass_cache` changes while they run.
     let earlier_passes = PassCache::open(&context.workspace.state());
-    let mut notes: Vec<Vec<String>> = selected
-        .iter()
-        .map(|exercise| prepare_recheck(context, exercise, render))
-        .collect();
-    let mut results: Vec<Option<Rechecked>> = selected.iter().map(|_| None).collect();
+    let mut results: Vec<Option<Checked>> = selected.iter().map(|_| None).collect();
 
     let workspace = &context.workspace;
     let course = &context.course;
@@ -97,58 +99,37 @@ pub fn recheck(
     };
 
     // Record each result as it arrives, so that an interrupted check keeps its progress.
-    run_parallel(selected, workers, &judge_one, &mut |index, mut outcome| {
+    run_parallel(selected, workers, &judge_one, &mut |index, outcome| {
         let exercise = &selected[index];
-        if let Rechecked::Judged {
-            verdict,
-            sources,
-            key,
-        } = &mut outcome
-        {
-            explain(
-                &judge.request(course, exercise, sources, &Cancel::new()),
-                verdict,
-            );
-            verdict.notes.append(&mut notes[index]);
-            let recorded = record(
-                WorkingCopy::new(workspace, course, exercise),
+        if !matches!(outcome, Rechecked::Judged { .. }) {
+            restore_provided_files(WorkingCopy::new(workspace, course, exercise), store);
+        }
+
+        results[index] = Some(match outcome {
+            Rechecked::Judged {
                 verdict,
                 sources,
-                Occasion::Attempt,
-                store,
-            );
-            verdict.notes.extend(recorded.note.as_ref().map(render));
-            verdict.notes.extend(recorded.warnings);
-            if verdict.passed() {
-                pass_cache.remember(exercise, std::mem::take(key), verdict.passed.len());
+                key,
+            } => {
+                if verdict.passed() {
+                    pass_cache.remember(exercise, key, verdict.passed.len());
+                }
+
+                let cancel = Cancel::new();
+                let request = judge.request(course, exercise, &sources, &cancel);
+                let (annotated, _) = conclude(workspace, &request, *verdict, None, store);
+                disk_use::evict_old_builds(judge.cache(), &cancel);
+                Checked::Judged(Box::new(annotated))
             }
-        }
-
-        if let Rechecked::Unreadable(error) = outcome {
-            outcome = Rechecked::Unreadable(files::explain_missing(workspace, exercise, error));
-        }
-        if matches!(outcome, Rechecked::Judged { .. }) {
-            disk_use::evict_old_builds(judge.cache(), &Cancel::new());
-        }
-
+            Rechecked::Unchanged(tests) => Checked::Unchanged(tests),
+            Rechecked::Unreadable(error) => {
+                Checked::Error(files::explain_missing(workspace, exercise, error).into())
+            }
+            Rechecked::Broken(error) => Checked::Error(error.into()),
+        });
         on_done(exercise);
-        results[index] = Some(outcome);
     });
 
     pass_cache.save();
     Ok(results.into_iter().flatten().collect())
-}
-
-/// Restores an exercise's tests, and returns the notes to add to its verdict.
-fn prepare_recheck(
-    context: &mut Context,
-    exercise: &Exercise,
-    render: &dyn Fn(&Note) -> String,
-) -> Vec<String> {
-    let copy = WorkingCopy::new(&context.workspace, &context.course, exercise);
-    let mut notes = restore_provided_files(copy, &mut context.store);
-
-    let version = answers::version_note(copy, context.store.progress());
-    notes.extend(version.as_ref().map(render));
-    notes
 }

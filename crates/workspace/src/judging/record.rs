@@ -5,6 +5,7 @@ use std::time::Duration;
 use backlings_base::logging::LogError;
 use backlings_base::paths;
 use backlings_course::Exercise;
+use backlings_diagnosis::Explained;
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::{
     Code, Entry, Event, Passed, Progress, Snapshot, SnapshotContents, StateError, Store,
@@ -53,7 +54,7 @@ pub struct Recorded {
 /// Records a verdict if it counts, along with a snapshot if it passes the exercise or a part.
 pub fn record(
     copy: WorkingCopy<'_>,
-    verdict: &Verdict,
+    verdict: &Explained,
     sources: &Sources,
     occasion: Occasion,
     store: &mut Store,

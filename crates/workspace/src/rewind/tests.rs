@@ -61,6 +61,7 @@ impl Learner {
         let sources = Sources::read(self.workspace.root(), copy.exercise).unwrap();
         let mut verdict = Verdict::empty(stage, sources.hash);
         verdict.kind = kind;
+        let verdict = verdict.into();
         assert!(record(copy, &verdict, &sources, Occasion::Attempt, &mut self.store).is_stored);
     }
 

@@ -23,7 +23,7 @@ fn attempt(context: &mut Context, code: &str, kind: VerdictKind) -> Option<Note>
     let copy = WorkingCopy::new(&context.workspace, &context.course, exercise);
     record(
         copy,
-        &verdict,
+        &verdict.into(),
         &sources,
         Occasion::Change,
         &mut context.store,

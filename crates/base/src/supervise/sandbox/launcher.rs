@@ -7,7 +7,7 @@ use std::process::{Command, ExitCode};
 
 use crate::supervise::{Place, Supervisor};
 
-/// The hidden first argument of `backlings __confine DIR PROGRAM [ARGUMENTS]`, which `toolbed` writes.
+/// The hidden first argument of `backlings __confine DIR PROGRAM [ARGUMENTS]`, which `tool-runner` writes.
 pub(in crate::supervise) const CONFINE_ARG: &str = "__confine";
 
 /// Replaces this process with a program that can write only to one directory. Returns `None` if the

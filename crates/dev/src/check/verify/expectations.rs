@@ -7,8 +7,10 @@ use backlings_course::project::ticket::REGRESSION_TEST;
 use backlings_course::{
     Exercise, ExerciseKind, File, HouseRule, LabServer, Runner, escape_controls,
 };
-use backlings_judge::markers::{DESIGN_SUMMARY, MEASUREMENT, TODO_PREFIX};
-use backlings_judge::{Diagnostic, Failure, Level, Verdict, VerdictKind};
+use backlings_diagnosis::FileNote;
+use backlings_judge::markers::{DESIGN_SUMMARY, TODO_PREFIX};
+use backlings_judge::{Diagnostic, Failure, Level, RunNote, Verdict, VerdictKind};
+use backlings_ui::verdict::{file_note, run_note};
 
 use crate::check::finding::{Finding, Rule};
 
@@ -191,6 +193,7 @@ pub fn solution(
     exercise: &Exercise,
     files: &[File],
     verdicts: &[Verdict],
+    file_notes: &[FileNote],
     slowdown: &dyn Fn() -> Option<f64>,
 ) -> Vec<Finding> {
     let place = exercise.solution_path();
@@ -219,9 +222,20 @@ pub fn solution(
         return Vec::new();
     };
     let mut findings = warnings(Rule::Solution, &place, first);
-    let is_flaw =
-        |note: &&String| !note.starts_with(DESIGN_SUMMARY) && !note.starts_with(MEASUREMENT);
-    findings.extend(first.notes.iter().filter(is_flaw).cloned().map(finding));
+    let is_flaw = |note: &&RunNote| match note {
+        RunNote::Measurement(_) => false,
+        RunNote::Remark(text) => !text.starts_with(DESIGN_SUMMARY),
+        _ => true,
+    };
+    findings.extend(
+        first
+            .notes
+            .iter()
+            .filter(is_flaw)
+            .map(run_note)
+            .map(finding),
+    );
+    findings.extend(file_notes.iter().map(file_note).map(finding));
     findings.extend(too_slow(exercise, verdicts, slowdown));
     findings.extend(unrequired_tests(exercise, files, first));
     findings
@@ -383,7 +397,7 @@ mod tests {
     fn intermittently_failing_solution_is_flaky() {
         let good = verdict(VerdictKind::Passed, &["a"]);
         let bad = verdict(VerdictKind::TestsFailed, &[]);
-        let found = |verdicts: &[Verdict]| solution(&exercise(), &[], verdicts, &|| Some(1.0));
+        let found = |verdicts: &[Verdict]| solution(&exercise(), &[], verdicts, &[], &|| Some(1.0));
         assert!(found(&[good.clone(), good.clone()]).is_empty());
         let flaky = found(&[good.clone(), bad.clone(), good]);
         assert!(flaky[0].what.contains("in 1 of 3 runs"), "{flaky:?}");
@@ -398,7 +412,7 @@ mod tests {
             ..verdict(VerdictKind::Passed, &["a"])
         };
         let found = |runs: &[Verdict], slowdown: Option<f64>| {
-            solution(&exercise(), &[], runs, &|| slowdown).len()
+            solution(&exercise(), &[], runs, &[], &|| slowdown).len()
         };
         assert_eq!(found(&[run(2_500), run(1_900)], Some(1.0)), 0);
         assert_eq!(found(&[run(2_500), run(2_100)], Some(1.0)), 1);
@@ -417,7 +431,14 @@ mod tests {
         let broken = verdict(kind, &[]);
         let rules = [
             stub(&exercise(), &broken)[0].rule,
-            solution(&exercise(), &[], std::slice::from_ref(&broken), &|| None)[0].rule,
+            solution(
+                &exercise(),
+                &[],
+                std::slice::from_ref(&broken),
+                &[],
+                &|| None,
+            )[0]
+            .rule,
             wrong("x", &broken).unwrap().rule,
         ];
         assert_eq!(rules, [Rule::Environment; 3]);

@@ -2,8 +2,8 @@
 
 use backlings_base::supervise::{Cancel, run_parallel};
 use backlings_course::{Course, Exercise};
-use backlings_diagnosis::explain;
-use backlings_judge::{Judge, Sources, Verdict, VerdictKind};
+use backlings_diagnosis::{FileNote, explain};
+use backlings_judge::{Judge, Sources, Verdict};
 
 use super::style;
 use crate::check::finding::Finding;
@@ -23,7 +23,8 @@ pub struct Item<'a> {
 }
 
 pub enum RunOutput {
-    Verdicts(Vec<Verdict>),
+    /// The verdicts and, for a solution, the notes about its files.
+    Verdicts(Vec<Verdict>, Vec<FileNote>),
     Lints(Vec<Finding>),
 }
 
@@ -76,11 +77,9 @@ fn judge_item(course: &Course, judge: &Judge, item: &Item<'_>) -> Option<RunOutp
         }
     }
 
-    for verdict in &mut verdicts {
-        // An author needs a compiler error where it was reported, which may be in the tests.
-        if verdict.kind != VerdictKind::CompileFailed {
-            explain(&request, verdict);
-        }
+    let mut file_notes = Vec::new();
+    if item.target.kind == TargetKind::Solution {
+        file_notes = explain(&request, verdicts.first()?.clone()).file_notes;
     }
-    Some(RunOutput::Verdicts(verdicts))
+    Some(RunOutput::Verdicts(verdicts, file_notes))
 }

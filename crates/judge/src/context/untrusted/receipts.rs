@@ -151,16 +151,17 @@ impl Receipts {
 impl Confirmed {
     /// Corrects `verdict` unless it has all the receipts that the reference solution
     /// earned. If there is no working `reference`, it must have at least one.
-    pub fn require(&self, reference: Option<&Self>, verdict: &mut Verdict) {
+    pub fn require(&self, reference: Option<&Self>, mut verdict: Verdict) -> Verdict {
         let missing: Vec<String> = match reference {
             Some(reference) => reference.tests.difference(&self.tests).cloned().collect(),
             None if self.tests.is_empty() => verdict.passed.clone(),
             None => Vec::new(),
         };
-        reject(verdict, &Vec::from_iter(&missing));
+        reject(&mut verdict, &Vec::from_iter(&missing));
         // Tests that the submission made up must not raise its count either.
         let real = &reference.unwrap_or(self).listed;
         verdict.passed.retain(|test| real.contains(test));
+        verdict
     }
 }
 

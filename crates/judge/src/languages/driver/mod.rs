@@ -16,7 +16,7 @@ use crate::runner::kit_events::KitEvents;
 use crate::runner::part_order::test_in_order;
 use crate::runner::{self, Results, failure};
 use crate::verdict::environment_error::remedy;
-use crate::{EnvironmentError, JudgeError, JudgeStep, Overrides, Request, Verdict};
+use crate::{EnvironmentError, JudgeError, JudgeStep, Overrides, Request, RunNote, Verdict};
 
 /// The events of one run of a driver, and how its process ended.
 pub(crate) type Run = Result<(Report, Outcome), JudgeError>;
@@ -116,7 +116,9 @@ pub(crate) fn job(
 fn fill(request: &Request<'_>, verdict: &mut Verdict, report: Report, outcome: &Outcome) {
     let judge = request.judge;
     let exercise = request.exercise;
-    verdict.notes.extend(report.notes);
+    verdict
+        .notes
+        .extend(report.notes.into_iter().map(RunNote::Remark));
     verdict.compile = report.compile;
     if !report.load_errors.is_empty() {
         verdict.reject(report.load_errors);

@@ -30,8 +30,8 @@ use super::exercise::StageRequest;
 use crate::labs::needs::unsupported;
 use crate::toolchains::go;
 use crate::{
-    Dependent, EnvironmentError, JudgeError, JudgeStep, Sources, TestPlan, Verdict, VerdictKind,
-    project_config,
+    Dependent, EnvironmentError, JudgeError, JudgeStep, RunNote, Sources, TestPlan, Verdict,
+    VerdictKind, project_config,
 };
 
 /// A project that has been built. Until it is dropped, nobody else can build the project.
@@ -235,12 +235,7 @@ fn run_build(
     Milestone::BuildEnded.log();
 
     if was_blocked {
-        verdict.notes.push(
-            "The build had to wait for another cargo process, which held the lock on the \
-             target directory. If that was your editor, set `rust-analyzer.cargo.targetDir` to \
-             true."
-                .into(),
-        );
+        verdict.notes.push(RunNote::WaitedForCargo);
     }
     Ok(result)
 }

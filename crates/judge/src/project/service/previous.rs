@@ -17,15 +17,15 @@ use crate::project::build::{Build, Place};
 use crate::project::cache::project_cache;
 use crate::project::selection::Selection;
 use crate::{
-    EnvironmentError, Judge, JudgeError, JudgeStep, ProjectTree, Request, Sources, cleanup,
-    read_project,
+    EnvironmentError, Judge, JudgeError, JudgeStep, ProjectTree, Request, RunNote, Sources,
+    cleanup, read_project,
 };
 
 /// A previous revision that is ready to start.
 pub(crate) struct Revision {
     pub(crate) start: Command,
     /// Tells the learner if the code isn't their own.
-    pub(crate) note: Option<String>,
+    pub(crate) note: Option<RunNote>,
 }
 
 /// Where a previous revision comes from.
@@ -85,14 +85,12 @@ pub(crate) fn revision(
         }
     };
 
-    let note = "Your project continues from the reference, so the previous revision in these tests \
-        is the reference's too.";
     let is_learners = judge.stage_starts.is_some();
     let needs_note = is_learners && matches!(origin, Origin::Reference);
     let start = Command::find("start", &start_words, &dir)?.map_err(|why| broken(&why))?;
     Ok(Revision {
         start,
-        note: needs_note.then(|| note.into()),
+        note: needs_note.then_some(RunNote::PreviousIsReference),
     })
 }
 

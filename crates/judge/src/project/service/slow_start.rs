@@ -1,8 +1,8 @@
 //! Suggests a `build` step for a project whose start command compiles it.
 
 use backlings_base::syntax::Syntax;
-use backlings_course::project::config::CONFIG;
 
+use crate::RunNote;
 use crate::project::build::Build;
 
 /// Programs that compile whenever they run.
@@ -14,15 +14,12 @@ const COMPILERS: [&str; 15] = [
 const BUILD_TOOLS: [&str; 7] = ["cargo", "crystal", "dotnet", "go", "sbt", "swift", "zig"];
 
 /// Returns the note for the verdict, if every start compiles.
-pub(crate) fn note(build: &Build) -> Option<String> {
+pub(crate) fn note(build: &Build) -> Option<RunNote> {
     let text = start_script(build);
     let lines = text.lines().filter(|it| !Syntax::SCRIPT.is_comment(it));
     let mut commands = lines.flat_map(|it| it.split([';', '&', '|']));
     let advice = commands.find_map(|it| advice(it, !build.config.build.is_empty()))?;
-    Some(format!(
-        "`start` in {CONFIG} runs the compiler each time that the tests start your program. To \
-         compile only once, use a `build` step{advice}."
-    ))
+    Some(RunNote::StartCompiles { advice })
 }
 
 /// Returns the start command, followed by the shell script or npm script that it runs.

@@ -14,7 +14,7 @@ use super::stage_tests::{prefix, qualify, test_stage};
 use crate::context::plan::COMPLETE;
 use crate::project::exercise::{ProjectExercise, StageRequest};
 use crate::project::service::Service;
-use crate::{JudgeStep, TestFilter, TestPlan, Verdict, VerdictKind};
+use crate::{JudgeStep, RunNote, TestFilter, TestPlan, Verdict, VerdictKind};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Round {
@@ -236,9 +236,9 @@ fn merge<'a>(
     let mut unfinished = Vec::new();
     for (stage, result) in results {
         if !result.failures.is_empty() {
-            failing.push(stage.name.as_str());
+            failing.push(stage.name.clone());
         } else if !result.passed() {
-            unfinished.push(stage.name.as_str());
+            unfinished.push(stage.name.clone());
         }
         verdict.append(result);
     }
@@ -247,16 +247,11 @@ fn merge<'a>(
         return;
     }
 
-    let mut note = String::from(if exercise.starts_with_fault() {
-        "The ticket's tests pass, but the rest of the service must keep working too."
-    } else {
-        "This stage's tests pass, but earlier stages must keep passing too."
+    failing.dedup();
+    unfinished.dedup();
+    verdict.notes.push(RunNote::Regressions {
+        of_ticket: exercise.starts_with_fault(),
+        failing,
+        unfinished,
     });
-    for (label, mut names) in [("Failing", failing), ("Didn't finish", unfinished)] {
-        names.dedup();
-        if !names.is_empty() {
-            note += &format!(" {label}: {}.", names.join(", "));
-        }
-    }
-    verdict.notes.push(note);
 }

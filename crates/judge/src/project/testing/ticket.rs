@@ -9,33 +9,24 @@ use backlings_course::{Exercise, File};
 use super::stage_tests::test_only;
 use crate::project::exercise::StageRequest;
 use crate::project::service::{Service, learner_tests};
-use crate::{Judge, JudgeError, TestFilter, Verdict, VerdictKind};
-
-const BEFORE_FIX: &str =
-    "If this is the reported symptom, your test reproduces the bug. Fix that next.";
+use crate::{Judge, JudgeError, RunNote, TestFilter, Verdict, VerdictKind};
 
 /// Returns a note if the learner's repository is in a state in which the files may not be the ones
 /// that they mean to test.
-pub(crate) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<String> {
+pub(crate) fn repository_note(judge: &Judge, exercise: &Exercise) -> Option<RunNote> {
     if !exercise.is_ticket() || judge.stage_starts.is_none() {
         return None;
     }
 
     let repository = judge.dir.join(exercise.code_dir());
     let has = |name: &str| repository.join(".git").join(name).exists();
-    let note = if has("BISECT_START") {
-        "A bisect is in progress, so this run tested the commit that Git has checked out. Run \
-         `git bisect reset` to return to your branch."
+    if has("BISECT_START") {
+        Some(RunNote::Bisecting)
     } else if has("rebase-merge") || has("rebase-apply") {
-        "A rebase is in progress, so this run may not include all of your commits. Finish it with \
-         `git rebase --continue`."
-    } else if is_detached(&repository) {
-        "HEAD is detached, so this run tested a commit that may not be the tip of your branch. Run \
-         `git switch -` to go back, or `git switch -c NAME` to keep working here."
+        Some(RunNote::Rebasing)
     } else {
-        return None;
-    };
-    Some(note.into())
+        is_detached(&repository).then_some(RunNote::DetachedHead)
+    }
 }
 
 /// Returns whether `HEAD` names a commit instead of a branch. This has to ask Git, because with the
@@ -78,7 +69,7 @@ pub(crate) fn test(
     // The learner's own test shows them the steps, which the ticket's tests keep to themselves.
     if is_before_fix && let Some(failure) = result.failures.first() {
         verdict.first_shown = Some(failure.test.clone());
-        verdict.notes.push(BEFORE_FIX.into());
+        verdict.notes.push(RunNote::TestBeforeFix);
     }
     verdict.run += result.run;
     verdict.append(result);

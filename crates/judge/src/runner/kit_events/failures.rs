@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use serde::Deserialize;
 
+use super::is_named_after;
 use super::sections::ReportedSections;
-use super::{is_named_after, own_wording};
 use crate::{Facts, Failure, FailureKind, Location};
 
 /// How many of each thread's latest events are kept. A test that shrinks its input fails many times.
@@ -94,7 +94,6 @@ impl ReportedFailures {
                 event.add_to(&mut failure.facts);
             }
         }
-        own_wording::add_facts(&mut failure);
         failure.facts.sections = self.sections.find(&failure.details);
         failure
     }

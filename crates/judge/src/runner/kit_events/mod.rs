@@ -3,13 +3,12 @@
 //! The learner's code can write to that file too, so everything that is kept of it has a limit.
 
 mod failures;
-mod own_wording;
 mod sections;
 #[cfg(test)]
 mod tests;
 mod waits;
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::io::{self, Read as _};
 use std::path::Path;
 
@@ -20,7 +19,7 @@ use tempfile::NamedTempFile;
 
 use crate::external::outage;
 use crate::line_buffer::LineBuffer;
-use crate::{EnvironmentError, set_env};
+use crate::{EnvironmentError, RunNote, set_env};
 use failures::FailureEvent;
 pub(crate) use failures::ReportedFailures;
 use sections::SectionEvent;
@@ -39,7 +38,7 @@ const MAX_BYTES: u64 = 16 << 20;
 enum Event {
     Failure(FailureEvent),
     Section(SectionEvent),
-    Note { text: String },
+    Note(NoteEvent),
     Running { command: String },
     ProgramKilled { name: String },
     ProgramFailed { problem: String, log: String },
@@ -47,11 +46,24 @@ enum Event {
     WaitEnded { id: u64 },
 }
 
+#[derive(Debug, Deserialize)]
+struct NoteEvent {
+    text: String,
+    kind: Option<NoteKind>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum NoteKind {
+    Measurement,
+}
+
 /// What the kit has reported for the verdict.
 #[derive(Default)]
 pub(crate) struct KitReport {
     pub(crate) failures: ReportedFailures,
-    pub(crate) notes: BTreeSet<String>,
+    /// The notes by their text, so that their order doesn't depend on the tests' timing.
+    pub(crate) notes: BTreeMap<String, RunNote>,
 }
 
 impl KitReport {
@@ -123,7 +135,13 @@ impl KitEvents {
         match event {
             Event::Failure(failure) => self.report.failures.push(failure),
             Event::Section(section) => self.report.failures.sections.push(section),
-            Event::Note { text } => _ = self.report.notes.insert(text),
+            Event::Note(NoteEvent { text, kind }) => {
+                let note = match kind {
+                    Some(NoteKind::Measurement) => RunNote::Measurement(text.clone()),
+                    None => RunNote::Remark(text.clone()),
+                };
+                self.report.notes.insert(text, note);
+            }
             Event::Running { command } => {
                 let command = command.replace(char::is_control, "");
                 self.command = Some(format!("{command:.60}"));

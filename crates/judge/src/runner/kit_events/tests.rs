@@ -66,7 +66,12 @@ fn the_kits_examples_are_understood() {
     let invalid = facts(&events, "other", "error: duplicate key `image`");
     assert_eq!(invalid.place, Some(Location::new("compose.yaml", 12)));
 
-    assert!(events.report.notes.contains("1 row\n| name |\n| Al   |"));
+    let table = RunNote::Remark("1 row\n| name |\n| Al   |".into());
+    let figures = RunNote::Measurement("Measured: 4 queries.".into());
+    assert_eq!(
+        Vec::from_iter(events.report.notes.values()),
+        [&table, &figures]
+    );
     assert_eq!(events.take_command().as_deref(), Some("terraform plan"));
     let outage = events.check_outage().unwrap_err();
     assert!(outage.what.contains("Prometheus stopped"), "{outage}");

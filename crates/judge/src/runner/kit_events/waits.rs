@@ -44,7 +44,6 @@ impl Waits {
             remaining: Duration::from_millis(event.remaining_ms.into()),
             cpu_use: event.program,
             stacks: event.stacks,
-            trace: None,
         };
         self.open.insert(event.id, (Instant::now(), wait));
     }

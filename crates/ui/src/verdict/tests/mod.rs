@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use backlings_base::text;
 use backlings_course::ContentHash;
-use backlings_judge::{Diagnostic, Failure, Level, TimeLimit};
+use backlings_diagnosis::{Advice, Certainty, Explained, KnownMistake};
+use backlings_judge::{Diagnostic, Failure, Level, RunNote, TimeLimit, Verdict};
 
 use super::*;
 
@@ -28,12 +29,7 @@ fn failure(name: &str) -> Failure {
         test: name.into(),
         message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
         location: Some("exercises/01_x/y/y.rs:41:9".into()),
-        output: String::new(),
-        details: String::new(),
-        stack: None,
-        trace: None,
-        rules: None,
-        facts: Box::default(),
+        ..Failure::default()
     }
 }
 
@@ -60,15 +56,20 @@ fn viewport(width: usize, height: usize) -> Viewport {
     }
 }
 
-fn plain(verdict: &Verdict, viewport: Viewport) -> String {
-    lines(verdict, viewport, &Style::plain()).join("\n")
+fn plain(verdict: &(impl Into<Explained> + Clone), viewport: Viewport) -> String {
+    lines(
+        &View::of(&verdict.clone().into()),
+        viewport,
+        &Style::plain(),
+    )
+    .join("\n")
 }
 
 #[test]
 fn a_failed_test_shows_its_name_message_values_and_location() {
     let mut verdict = verdict(VerdictKind::TestsFailed);
     verdict.failures = vec![failure("deleted_slots_are_reused")];
-    verdict.notes = vec!["Did you forget tombstones?".into()];
+    verdict.notes = vec![RunNote::Remark("Did you forget tombstones?".into())];
     verdict.failures[0].output = "probe 1\nprobe 2\n".into();
     insta::assert_snapshot!(plain(&verdict, Viewport::UNBOUNDED), @"
     ✗ 1 of 2 tests failed
@@ -240,7 +241,7 @@ fn each_verdict_kind_has_a_headline() {
 fn the_summary_is_the_headline_without_its_symbol() {
     let mut verdict = verdict(VerdictKind::TestsFailed);
     verdict.failures = vec![failure("a")];
-    assert_eq!(summary(&verdict), "1 of 2 tests failed");
+    assert_eq!(summary(&verdict.into()), "1 of 2 tests failed");
 }
 
 #[test]
@@ -248,19 +249,30 @@ fn colors_follow_the_style() {
     let mut verdict = verdict(VerdictKind::CompileFailed);
     verdict.diagnostics = vec![error(1, Level::Error)];
     assert!(!plain(&verdict, Viewport::UNBOUNDED).contains('\x1b'));
-    let colored = lines(&verdict, Viewport::UNBOUNDED, &Style::colored()).join("\n");
+    let colored = lines(
+        &View::of(&verdict.clone().into()),
+        Viewport::UNBOUNDED,
+        &Style::colored(),
+    )
+    .join("\n");
     assert!(colored.contains("\x1b[31merror\x1b[0m"));
 }
 
 #[test]
 fn output_fits_every_viewport() {
     let mut verdict = verdict(VerdictKind::CompileFailed);
-    verdict.notes = vec!["a note of some length to be wrapped".into()];
+    verdict.notes = vec![RunNote::Remark(
+        "a note of some length to be wrapped".into(),
+    )];
     verdict.diagnostics = (0..9).map(|number| error(number, Level::Error)).collect();
     verdict.failures = vec![failure("a"), failure("b")];
     for width in [1, 2, 3, 10, 79] {
         for height in 1..40 {
-            let shown = lines(&verdict, viewport(width, height), &Style::colored());
+            let shown = lines(
+                &View::of(&verdict.clone().into()),
+                viewport(width, height),
+                &Style::colored(),
+            );
             assert!(shown.len() <= height, "{width}x{height}");
             assert!(
                 shown.iter().all(|line| text::width(line) <= width),
@@ -352,7 +364,11 @@ fn long_lines_are_wrapped_without_losing_text() {
         (failed, "/open_addressing_hash_map.rs:41:9"),
     ] {
         for width in 30..=80 {
-            let rows = lines(&verdict, viewport(width, 24), &Style::colored());
+            let rows = lines(
+                &View::of(&verdict.clone().into()),
+                viewport(width, 24),
+                &Style::colored(),
+            );
             let shown = rows.join("\n");
             assert!(compact(&shown).contains(&compact(expected)), "{shown}");
             assert!(rows.iter().all(|row| text::width(row) <= width), "{shown}");
@@ -364,12 +380,13 @@ fn long_lines_are_wrapped_without_losing_text() {
 fn a_known_mistake_shows_its_hint() {
     let mut verdict = verdict(VerdictKind::TestsFailed);
     verdict.failures = vec![failure("deleted_slots_are_reused")];
-    verdict.known_mistake = Some(backlings_judge::KnownMistake {
-        certainty: backlings_judge::Certainty::Likely,
+    let mut verdict = Explained::from(verdict);
+    verdict.advice = Some(Advice::Mistake(KnownMistake {
+        certainty: Certainty::Likely,
         name: "clears_the_slot".into(),
         why: "An emptied slot breaks the probe sequence.".into(),
         hint: "What stops a probe?".into(),
-    });
+    }));
     let shown = plain(&verdict, viewport(80, 24));
     assert!(
         shown.contains("Likely cause: What stops a probe?"),
@@ -455,8 +472,22 @@ fn a_line_that_introduces_others_is_never_shown_without_the_last_of_them() {
 }
 
 #[test]
+fn a_compared_measurement_replaces_the_others_and_keeps_the_table() {
+    let mut verdict = verdict(VerdictKind::Passed);
+    verdict.notes = vec![
+        RunNote::Measurement("4.8 times\n| Route |".into()),
+        RunNote::Measurement("4.7 times".into()),
+    ];
+    let verdict = Explained::from(verdict);
+    let mut view = View::of(&verdict);
+    view.options.measurement = Some("4.8 (was 28.0) times".into());
+
+    assert_eq!(view.note_texts(), ["4.8 (was 28.0) times\n| Route |"]);
+}
+
+#[test]
 fn output_that_scrolls_uses_a_tall_window_and_never_cuts_a_compiler_error() {
-    let height = |kind, rows| scrolling_height(&verdict(kind), Some(80), rows);
+    let height = |kind, rows| scrolling_height(&View::of(&verdict(kind).into()), Some(80), rows);
     let heights = [None, Some(10), Some(60)].map(|it| height(VerdictKind::TestsFailed, it));
     assert_eq!(heights, [20, 20, 54]);
     assert_eq!(height(VerdictKind::CompileFailed, Some(10)), usize::MAX);

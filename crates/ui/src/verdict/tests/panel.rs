@@ -1,19 +1,20 @@
 //! Tests for what gets the twelve rows that an editor's panel leaves to a verdict.
 
-use backlings_judge::{FailureKind, Frame, Section, SectionKind, Trace, TraceKind};
+use backlings_diagnosis::{Frame, RuleReference, Trace, TraceKind};
+use backlings_judge::{FailureKind, Section, SectionKind};
 
 use super::*;
 
 const REMEDY: &str = "The first sentence has `code. In it`, and is so long that it needs a second \
                       row in any editor's panel. The second sentence ends the remedy.";
 
-pub(super) fn panel(verdict: &Verdict) -> String {
+pub(super) fn panel(verdict: &(impl Into<Explained> + Clone)) -> String {
     plain(verdict, viewport(89, 12))
 }
 
-fn compiler_error(location: &str, rendered: &str) -> Verdict {
-    let mut verdict = verdict(VerdictKind::CompileFailed);
-    verdict.remedy = Some(REMEDY.into());
+fn compiler_error(location: &str, rendered: &str) -> Explained {
+    let mut verdict = Explained::from(verdict(VerdictKind::CompileFailed));
+    verdict.advice = Some(Advice::Remedy(REMEDY.into()));
     verdict.diagnostics = vec![Diagnostic {
         level: Level::Error,
         rendered: rendered.into(),
@@ -33,7 +34,7 @@ pub(super) fn stage_failure(message: &str, sections: &[Section]) -> Verdict {
     verdict
 }
 
-fn crash() -> Verdict {
+fn crash() -> Explained {
     let request = r#"POST /api/users
 {"user":{"email":"ann@example.com"}}"#;
     let log = r#"my print
@@ -53,13 +54,14 @@ bash .backlings/replay/a_test.sh";
         Section::new(SectionKind::Remark, "", remark),
     ];
 
-    let mut verdict = stage_failure("POST /api/users: expected status 422, got 500", &details);
-    verdict.remedy = Some(REMEDY.into());
-    verdict.failures[0].rules = Some(Box::new(backlings_judge::RuleReference {
+    let message = "POST /api/users: expected status 422, got 500";
+    let mut verdict = Explained::from(stage_failure(message, &details));
+    verdict.advice = Some(Advice::Remedy(REMEDY.into()));
+    verdict.failures[0].rules = Some(RuleReference {
         numbers: vec![2],
         path: "README.md".into(),
-    }));
-    verdict.failures[0].trace = Some(Box::new(Trace {
+    });
+    verdict.failures[0].trace = Some(Trace {
         kind: TraceKind::Error,
         summary: "KeyError: 'username'".into(),
         frame: Some(Frame {
@@ -67,7 +69,7 @@ bash .backlings/replay/a_test.sh";
             line: 17,
             code: r#"name = body["username"]"#.into(),
         }),
-    }));
+    });
     verdict
 }
 
@@ -305,7 +307,7 @@ fn a_simulators_rewrite_outranks_the_result_that_it_could_not_judge() {
         a push to main, commit 1: expected a passing `pytest` for this commit, got:\n  \
         build: Success, `pip install -r requirements.txt`";
     let mut verdict = stage_failure(message, &[]);
-    verdict.notes = vec!["The simulator ignores a command.".into(); 3];
+    verdict.notes = vec![RunNote::Remark("The simulator ignores a command.".into()); 3];
 
     let shown = plain(&verdict, viewport(89, 8));
     assert!(shown.contains("Remove it, and"), "{shown}");
@@ -332,10 +334,12 @@ help: consider importing this struct
 
 #[test]
 fn a_service_that_does_not_start_says_so_instead_of_counting_tests() {
-    let mut verdict = crash();
-    verdict.of_project = true;
-    verdict.passed.clear();
-    verdict.failures[0].facts.kinds = [FailureKind::StartupExit].into();
+    let mut stopped = stage_failure("the service exited", &[]);
+    stopped.of_project = true;
+    stopped.passed.clear();
+    stopped.failures[0].facts.kinds = [FailureKind::StartupExit].into();
+    let mut verdict = Explained::from(stopped);
+    verdict.failures[0].trace = crash().failures.remove(0).trace;
     assert!(panel(&verdict).contains("Your service doesn't start"));
 
     verdict.failures[0].trace.as_mut().unwrap().summary = "SyntaxError: invalid syntax".into();

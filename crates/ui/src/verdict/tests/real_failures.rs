@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use backlings_judge::{KnownMistake, Location, Section, SectionFacts};
+use backlings_judge::{Location, Section, SectionFacts};
 use serde::Deserialize;
 
 use super::*;
@@ -71,28 +71,29 @@ impl Entry {
 }
 
 impl Case {
-    fn verdict(&self) -> Verdict {
+    fn verdict(&self) -> Explained {
         let error = |it: Entry| Diagnostic {
             level: Level::Error,
             rendered: it.message,
             location: it.location,
         };
         let mistake = |hint| KnownMistake {
-            certainty: backlings_judge::Certainty::Likely,
+            certainty: Certainty::Likely,
             name: String::new(),
             why: String::new(),
             hint,
         };
-        Verdict {
+        let mut explained = Explained::from(Verdict {
             diagnostics: self.errors.iter().cloned().map(error).collect(),
             failures: self.failures.iter().cloned().map(Entry::failure).collect(),
-            known_mistake: self.cause.clone().map(mistake),
-            notes: self.notes.clone(),
+            notes: self.notes.iter().cloned().map(RunNote::Remark).collect(),
             ..verdict(match self.errors[..] {
                 [] => VerdictKind::TestsFailed,
                 _ => VerdictKind::CompileFailed,
             })
-        }
+        });
+        explained.advice = self.cause.clone().map(mistake).map(Advice::Mistake);
+        explained
     }
 
     fn check(&self, whole: &str, width: usize, height: usize) {

@@ -1,5 +1,7 @@
 //! Tests for focusing on one test, and for failures that arrive before the verdict.
 
+use backlings_diagnosis::EarlyResult;
+
 use super::*;
 
 #[test]
@@ -31,9 +33,9 @@ fn the_first_real_failure_is_shown_while_the_tests_run() {
         ..failure()
     };
     for one in [todo, failure()] {
-        play.event(Event::Step(
+        play.event(Event::EarlyResult(
             play.running(),
-            JudgeStep::Failed(Box::new(one)),
+            EarlyResult::Failed(Box::new(one.into())),
         ));
     }
     assert!(play.screen().contains("3 were removed"));
@@ -50,9 +52,9 @@ fn the_full_view_follows_the_run_in_progress() {
         message: "too many messages".into(),
         ..failure()
     };
-    play.event(Event::Step(
+    play.event(Event::EarlyResult(
         play.running(),
-        JudgeStep::Failed(Box::new(new)),
+        EarlyResult::Failed(Box::new(new.into())),
     ));
     let screen = play.screen();
     assert!(screen.contains("too many messages"), "{screen}");

@@ -15,7 +15,8 @@ mod tips;
 use std::sync::Arc;
 
 use backlings_course::{ContentHash, Difficulty, File};
-use backlings_judge::{Diagnostic, Failure, Level, Sources, Verdict, VerdictKind};
+use backlings_diagnosis::Explained;
+use backlings_judge::{Diagnostic, Failure, Level, RunNote, Sources, Verdict, VerdictKind};
 use backlings_workspace::rewind::Losses;
 
 use super::*;
@@ -81,12 +82,7 @@ fn failure() -> Failure {
         test: "deleted_slots_are_reused".into(),
         message: "assertion `left == right` failed: 3 were removed\n  left: 3\n right: 0".into(),
         location: Some("exercises/01_data_structures/b/tests.rs:41:9".into()),
-        output: String::new(),
-        details: String::new(),
-        stack: None,
-        trace: None,
-        rules: None,
-        facts: Box::default(),
+        ..Failure::default()
     }
 }
 
@@ -101,14 +97,11 @@ fn sources(code: &str) -> Sources {
     }])
 }
 
-fn judged(verdict: Verdict) -> Arc<Judged> {
+fn judged(verdict: impl Into<Explained>) -> Arc<Judged> {
     Arc::new(Judged {
-        names_key: false,
+        verdict: verdict.into(),
         own_main: backlings_judge::OwnMain::Unsupported,
-        verdict,
-        sources: sources("v"),
-        finished_hints: Vec::new(),
-        after: String::new(),
+        ..Judged::so_far(Verdict::default(), sources("v"))
     })
 }
 
@@ -207,7 +200,7 @@ impl TestSession {
 
     pub(crate) fn judgement(
         &mut self,
-        verdict: Option<Verdict>,
+        verdict: Option<impl Into<Explained>>,
         on_disk: Option<ContentHash>,
     ) -> Vec<String> {
         let id = self.running();

@@ -1,6 +1,7 @@
 //! The output of the learner's own `main`.
 
-use backlings_judge::{MainRun, OwnMain};
+use backlings_diagnosis::ExplainedMain;
+use backlings_judge::OwnMain;
 
 use super::*;
 use crate::view::Transcript;
@@ -18,10 +19,10 @@ fn a_new_list_forgets_the_output_for_an_old_item() {
         on_disk: None,
     });
 
-    let run = MainRun {
+    let run = ExplainedMain {
         blocked_write: None,
         output: "my output".into(),
-        ending: verdict(VerdictKind::Passed, "v"),
+        ending: verdict(VerdictKind::Passed, "v").into(),
     };
     play.event(Event::MainRan(1, Arc::new(run)));
     assert!(play.screen().contains("my output"));

@@ -60,7 +60,7 @@ fn a_canceled_run_keeps_the_previous_verdict() {
     let mut play = TestSession::new(&[false, false]);
     play.judged(VerdictKind::TestsFailed);
     play.keys("r");
-    assert!(play.judgement(None, None).is_empty());
+    assert!(play.judgement(None::<Verdict>, None).is_empty());
     assert!(play.screen().contains("1 of 3 tests failed"));
     assert!(!play.session.is_busy());
 }
@@ -202,7 +202,9 @@ fn an_untouched_stub_is_not_started() {
 fn a_score_is_shown_before_the_first_edit_and_then_next_to_the_previous_one() {
     let measure = |play: &mut TestSession, code: &str, score: &str| {
         let mut result = verdict(VerdictKind::TestsFailed, code);
-        result.notes = vec![format!("Measured: a score of {score} now.")];
+        result.notes = vec![RunNote::Measurement(format!(
+            "Measured: a score of {score} now."
+        ))];
         play.judgement(Some(result), Some(hash(code)));
         play.screen()
     };

@@ -1,6 +1,35 @@
-//! The parts of a verdict that the `diagnosis` crate fills in. The judge leaves them empty.
+//! What the diagnosis finds out: advice, notes about the files, and the learner's lines.
 
-use super::Location;
+use backlings_judge::Location;
+
+/// The one piece of advice that a verdict gets.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Advice {
+    Mistake(KnownMistake),
+    /// How to fix the first compiler error or failure.
+    Remedy(String),
+}
+
+/// Something in the learner's files that they may have overlooked. `ui::note` words it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FileNote {
+    /// These print statements, such as "the print on line 7", may be why a limit was exceeded.
+    Prints(String),
+    /// The project's configuration names a language that resembles a `known` one.
+    MisspelledLanguage { name: String, known: &'static str },
+    /// A file that the answer needs doesn't count as part of it.
+    LeftOut { file: String, reason: &'static str },
+    /// The tests only read other files than this one.
+    IgnoredFile { file: String, tested: Vec<String> },
+    /// A description of invisible characters or typographic punctuation.
+    Characters(String),
+    /// A file seems to be in UTF-16.
+    Utf16 { file: String },
+    /// A JSON object has a key twice.
+    RepeatedKey { location: Location, key: String },
+    /// A schema has a query.
+    IgnoredQuery(Location),
+}
 
 /// A wrong answer that the learner's code matches.
 #[derive(Clone, Debug, PartialEq, Eq)]

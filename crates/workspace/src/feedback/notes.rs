@@ -1,7 +1,7 @@
-//! Prepares a verdict for display, in the same way for `run` and for watch mode.
+//! Chooses the notes that say what to run, read or fix after a verdict.
 
 use backlings_course::Exercise;
-use backlings_diagnosis::{ErrorHelp, error_help, relocate_failure};
+use backlings_diagnosis::Explained;
 use backlings_judge::labs::client_command;
 use backlings_judge::{Sources, Verdict};
 use backlings_study::note::{Audience, Note};
@@ -10,33 +10,17 @@ use super::clone_edit::clone_edit;
 use super::stray_copy::stray_copy_note;
 use crate::WorkingCopy;
 
-/// What to show with a verdict.
-pub struct Annotations {
-    pub notes: Vec<Note>,
-    pub error_help: Option<ErrorHelp>,
-}
-
-/// Points a verdict's failures to the learner's code, and returns the notes to show with it. A
-/// script keeps the original locations of failed tests, and isn't told what to run or read next.
-pub fn annotate(
+/// Returns the notes to show with a verdict. A script isn't told what to run or read next.
+pub(crate) fn notes(
     copy: WorkingCopy<'_>,
     sources: &Sources,
-    verdict: &mut Verdict,
+    verdict: &Explained,
     audience: Audience,
-) -> Annotations {
-    let WorkingCopy {
-        workspace,
-        course,
-        exercise,
-    } = copy;
-    let mut notes = Vec::new();
-
-    notes.extend(stray_copy_note(copy, sources));
+) -> Vec<Note> {
+    let exercise = copy.exercise;
+    let mut notes = Vec::from_iter(stray_copy_note(copy, sources));
     if audience == Audience::Script {
-        return Annotations {
-            notes,
-            error_help: None,
-        };
+        return notes;
     }
 
     // Watch mode offers to copy the edit instead.
@@ -54,12 +38,8 @@ pub fn annotate(
         notes.extend(connection_notes(exercise, verdict));
     }
 
-    for failure in &mut verdict.failures {
-        relocate_failure(workspace.root(), course, exercise, sources, failure);
-    }
-
-    let error_help = error_help(course, exercise, sources, verdict);
-    Annotations { notes, error_help }
+    notes.extend(verdict.error_help.clone().map(Note::ErrorHelp));
+    notes
 }
 
 /// Says how to connect to the servers that a lab's tests ran against.
