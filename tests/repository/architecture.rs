@@ -50,7 +50,9 @@ const DIAGNOSIS: Layers = &[
     &["choice", "limits"],
     &["blocked_writes", "mistakes", "remedy", "traces"],
     &["compiler_errors", "file_notes", "learner_line", "project"],
-    &["starting_code"],
+    &["failure_order", "starting_code"],
+    &["explained"],
+    &["explanation"],
 ];
 
 const JUDGE: Layers = &[

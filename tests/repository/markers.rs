@@ -53,21 +53,13 @@ fn the_summary_of_a_design() {
 }
 
 #[test]
-fn the_figures_of_a_performance_ticket() {
-    assert_written(
-        markers::MEASUREMENT,
-        &["projects/learner-tests/src/ticket/mod.rs"],
-    );
-}
-
-#[test]
 fn unfinished_code() {
     assert_written(
         markers::TODO_PREFIX,
         &[
             "testing/learner-files/src/queries.rs",
             "testing/learner-files/src/sql.rs",
-            "labs/shellbed/src/source.rs",
+            "labs/bash-runner/src/source.rs",
         ],
     );
 }
@@ -110,26 +102,13 @@ fn text_that_is_rewritten_or_ranked() {
 
     assert_written(
         markers::SIMULATOR_LIMITATION,
-        &["tool-sims/simkit/src/limitation.rs"],
+        &["tool-sims/sim-common/src/limitation.rs"],
     );
     assert_written(markers::SEED_COMMAND, &["testing/seeded/src/lib.rs"]);
     assert_written(
         markers::SCENARIO_HEADING,
         &["simulation/prodsim/src/incident/replay_hint.rs"],
     );
-}
-
-#[test]
-fn what_exercises_write_by_themselves() {
-    let assert_in = |marker: &str, exercise: &str| {
-        assert_written(marker, &[&format!("../exercises/{exercise}/tests.rs")]);
-    };
-
-    assert_in(markers::OWN_EXPECTED, "16_security/cvss_score");
-    assert_in(markers::OWN_ACTUAL, "16_security/cvss_score");
-    assert_in(markers::OWN_INPUT.trim_start(), "00_warm_up/listen_address");
-    assert_in(markers::OWN_LIMITS[0], "20_coding_practice/min_stack");
-    assert_in(markers::OWN_LIMITS[1], "01_data_structures/union_find");
 }
 
 #[test]

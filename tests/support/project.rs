@@ -203,7 +203,7 @@ impl TestProject {
         let (mut store, _) = Store::open(&workspace.state()).unwrap();
         let recorded = judging::record(
             WorkingCopy::new(&workspace, &course, exercise),
-            &verdict,
+            &verdict.into(),
             &sources,
             Occasion::Attempt,
             &mut store,

@@ -1,6 +1,7 @@
 //! Adapts the progress to a new revision of the course's roadmaps.
 
 use backlings_course::Exercise;
+use backlings_progress::Progress;
 use backlings_study::roadmap_migration;
 use backlings_workspace::{Context, files};
 
@@ -28,7 +29,7 @@ pub(crate) fn keep_place(context: &mut Context) -> anyhow::Result<()> {
             && go_tickets::was_optional(&former_progress, exercise);
         let was_available = root.join(exercise.shared_dir()).is_dir()
             || (is_on_demand && former_progress.languages.version_of(exercise).is_some());
-        was_available && !is_new_ticket
+        was_available && !is_new_ticket && !is_new_version(&former_progress, exercise, revision)
     };
     let result = context.store.update(|progress| {
         roadmap_migration::migrate(course, progress, &former_roadmaps, was_offered)
@@ -36,4 +37,14 @@ pub(crate) fn keep_place(context: &mut Context) -> anyhow::Result<()> {
 
     was_saved(result)?;
     Ok(())
+}
+
+/// Returns whether a pending exercise only came to the learner's languages after `revision`.
+fn is_new_version(progress: &Progress, exercise: &Exercise, revision: u32) -> bool {
+    let accepted = exercise
+        .versions()
+        .filter(|it| progress.languages.accepts(it.language()));
+    let earliest = accepted.map(|version| version.since_revision).min();
+
+    earliest.is_some_and(|since| since > revision) && !progress.is_done(&exercise.name)
 }

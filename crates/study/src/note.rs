@@ -4,6 +4,7 @@
 use std::path::PathBuf;
 
 use backlings_course::Language;
+use backlings_course::advice::ErrorHelp;
 use backlings_judge::EnvironmentError;
 
 /// Who reads a note. That decides whether it suggests a key or a command.
@@ -18,6 +19,10 @@ pub enum Audience {
 /// A note for the learner. Exercises, projects and files are given by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
+    /// A description of what went wrong with the workspace's files, or of one that was replaced.
+    Warning(String),
+    /// Where to learn more about a compiler error.
+    ErrorHelp(ErrorHelp),
     /// The learner's work seems to be in a copy of the file that is tested.
     StrayCopy { original: String, copy: String },
     /// The learner edited the file at `path` in the clone instead of in the workspace.

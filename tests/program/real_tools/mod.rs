@@ -154,8 +154,8 @@ fn a_simulators_limitation_is_not_a_failed_attempt() {
          assert!(!file.contains(\"rare\"), \"{{}}\", limitation::message(\"it\", \"Omit it.\"));\n\
          if file.contains(\"skipped\") {{ limitation::unmodeled(\"it\", \"Omit it.\"); }}\n\
          panic!(\"wrong\");\n}}\n",
-        include_str!("../../../kit/tool-sims/simkit/src/note.rs"),
-        include_str!("../../../kit/tool-sims/simkit/src/limitation.rs")
+        include_str!("../../../kit/tool-sims/sim-common/src/note.rs"),
+        include_str!("../../../kit/tool-sims/sim-common/src/limitation.rs")
     );
     let exercise = config("ci.yml", "group = 'own'", &tests);
     let project = project_with_kit(&[exercise], &["test-events"]);

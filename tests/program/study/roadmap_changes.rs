@@ -124,51 +124,86 @@ fn a_block_that_is_underway_keeps_its_exercises_and_gains_only_what_they_need() 
 
 #[test]
 fn learners_from_release_0_18_keep_their_passes_their_week_and_their_schedule() {
-    const REVISION: u32 = 5;
-    let course = backlings::official::course().unwrap();
-    let former = course.former_roadmaps().unwrap();
-
     // Each of these exercises was at the start of its week in that release.
-    for (roadmap, language, current, week) in [
+    for (roadmap, language, next, week) in [
         ("junior", "python", "sliding_window", 2),
         ("junior", "python", "list_reverse", 3),
         ("junior", "python", "first_schema", 7),
         ("junior", "python", "sql_writes_upserts", 8),
         ("mid", "go", "gateway_breaker", 12),
     ] {
-        let project = TestProject::official(&["--roadmap", roadmap, "--language", language]);
-        project.succeed(&["roadmap", "--start", "2027-01-04"]);
-        let state = Workspace::find(&project.workspace()).unwrap().state();
-        let (mut store, _) = Store::open(&state).unwrap();
-
-        let earlier = former
-            .blocks_at(REVISION)
-            .filter(|block| block.roadmap == roadmap)
-            .flat_map(|block| &block.exercises)
-            .take_while(|name| *name != current)
-            .map(|name| course.exercise(name).unwrap());
-        let update = store.update(|progress| {
-            progress.roadmap_revision = Some(REVISION);
-            for exercise in earlier {
-                if !is_optional(progress, exercise) {
-                    progress.pass(&exercise.name, Timestamp::now(), "ab");
-                }
-            }
-            progress.set_current(current);
-        });
-        update.unwrap();
-        let before = store.progress().clone();
-
-        let report = project.unwrapped(&["progress"]);
-        assert!(report.contains(&format!("Week {week} of 16")), "{report}");
-
-        store.refresh().unwrap();
-        let after = store.progress();
-        assert_eq!(after.roadmap_revision, Some(former.revision));
-        assert_eq!(after.done, before.done);
-        assert_eq!(after.current, before.current);
-        assert_eq!(after.plan, before.plan);
+        let project = learner_at(5, roadmap, language, next);
+        assert_upgrade_keeps_week(&project, week);
     }
+}
+
+#[test]
+fn learners_from_release_0_19_keep_their_passes_their_week_and_their_schedule() {
+    for (roadmap, language, next, week) in [
+        ("junior", "python", "sql_strings_json", 8),
+        // Go has since gained the sorts of the blocks that this learner has finished.
+        ("junior", "go", "etag_guard", 13),
+        ("senior", "go", "obs_burn_alerts", 13),
+    ] {
+        let project = learner_at(6, roadmap, language, next);
+        assert_upgrade_keeps_week(&project, week);
+    }
+}
+
+#[test]
+fn a_learner_who_has_an_earlier_exercise_open_keeps_their_week() {
+    let project = learner_at(6, "junior", "python", "sql_strings_json");
+    let update = store_of(&project).update(|progress| progress.set_current("two_sum"));
+    update.unwrap();
+
+    assert_upgrade_keeps_week(&project, 8);
+}
+
+fn store_of(project: &TestProject) -> Store {
+    let state = Workspace::find(&project.workspace()).unwrap().state();
+    Store::open(&state).unwrap().0
+}
+
+/// Creates a learner who has passed everything before `next`, on that revision of the roadmap.
+fn learner_at(revision: u32, roadmap: &str, language: &str, next: &str) -> TestProject {
+    let course = backlings::official::course().unwrap();
+    let former = course.former_roadmaps().unwrap();
+    let project = TestProject::official(&["--roadmap", roadmap, "--language", language]);
+    project.succeed(&["roadmap", "--start", "2027-01-04"]);
+
+    let earlier = former
+        .blocks_at(revision)
+        .filter(|block| block.roadmap == roadmap)
+        .flat_map(|block| &block.exercises)
+        .take_while(|name| *name != next)
+        .map(|name| course.exercise(name).unwrap());
+    let update = store_of(&project).update(|progress| {
+        progress.roadmap_revision = Some(revision);
+        for exercise in earlier {
+            let own_version = exercise.in_language(progress.languages.first());
+            let came_later = own_version.is_some_and(|it| it.since_revision > revision);
+            if !is_optional(progress, exercise) && !came_later {
+                progress.pass(&exercise.name, Timestamp::now(), "ab");
+            }
+        }
+        progress.set_current(next);
+    });
+    update.unwrap();
+    project
+}
+
+#[track_caller]
+fn assert_upgrade_keeps_week(project: &TestProject, week: u32) {
+    let before = store_of(project).progress().clone();
+
+    let report = project.unwrapped(&["progress"]);
+    assert!(report.contains(&format!("Week {week} of 16")), "{report}");
+
+    let after = store_of(project).progress().clone();
+    assert!(after.roadmap_revision > before.roadmap_revision);
+    assert_eq!(after.done, before.done);
+    assert_eq!(after.current, before.current);
+    assert_eq!(after.plan, before.plan);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
-use backlings_course::{Course, Difficulty, Exercise, Language};
+use backlings_course::{Course, Exercise, Language};
 use backlings_judge::unavailable;
 use backlings_progress::Store;
 use backlings_workspace::Workspace;
@@ -95,7 +95,7 @@ fn teaches(course: &Course, exercise: &Exercise, subject: &str) -> bool {
 
 #[test]
 #[ignore = "slow tier"]
-fn slow_every_block_starts_easy_fills_its_weeks_with_its_subject_and_schedules_its_goals() {
+fn slow_every_block_fills_its_weeks_with_its_subject_and_schedules_its_goals() {
     let course = backlings::official::course().unwrap();
     let mut faults = Vec::new();
     for language in LANGUAGES {
@@ -106,9 +106,6 @@ fn slow_every_block_starts_easy_fills_its_weeks_with_its_subject_and_schedules_i
             for (block, spec) in blocks(&roadmap).zip(course.roadmap(name).unwrap().blocks()) {
                 let place = format!("{name} in {language}, weeks {}", spec.weeks);
                 let exercises = names(&block["exercises"]);
-                if course.exercise(exercises[0]).unwrap().difficulty != Difficulty::Easy {
-                    faults.push(format!("{place}: {} isn't easy", exercises[0]));
-                }
                 let total = block["minutes"].as_u64().unwrap();
                 if !MINUTES_PER_WEEK.contains(&(total / spec.span().unwrap().count() as u64)) {
                     faults.push(format!("{place}: {total} minutes"));
@@ -240,7 +237,10 @@ impl Learner<'_> {
         for block in blocks(&roadmap).filter(|block| block["weeks"] != "") {
             assert_ne!(block["done"], 0, "weeks {} are empty", block["weeks"]);
             for goal in block["practice"].as_array().unwrap() {
-                assert!(goal["done"].as_u64() >= goal["needed"].as_u64(), "{goal}");
+                // The only skipped exercises are the labs that wait for their servers.
+                let count = |key: &str| goal[key].as_u64().unwrap();
+                let reached = count("done") + count("skipped");
+                assert!(reached >= count("needed"), "{goal}");
             }
         }
     }

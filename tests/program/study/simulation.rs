@@ -120,7 +120,9 @@ impl<'c> Learner<'c> {
         }
 
         if point == Point::End {
+            // No review follows these solutions, so every roadmap ends with a weak spot.
             for exercise in std::mem::take(&mut self.left) {
+                self.log(&exercise.name, Event::Solution);
                 self.judge(exercise, "passed", None, exercise.minutes);
             }
         } else if let Some(next) = steps.iter().find(|it| it.day > point.last_day()) {

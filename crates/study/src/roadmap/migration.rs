@@ -58,7 +58,7 @@ pub fn migrate(
         keep_places(course, &previous_places, &mut old_blocks);
 
         let current_index = if *roadmap == progress.roadmap() {
-            current_block(progress, &old_blocks).unwrap_or(0)
+            current_block(progress, &old_blocks)
         } else {
             0
         };
@@ -75,10 +75,16 @@ fn is_only_read(progress: &Progress, exercise: &Exercise) -> bool {
     is_optional(progress, exercise) && !is_for_other_learners(progress, exercise)
 }
 
-/// Returns the index of the block that has the learner's current exercise.
-fn current_block(progress: &Progress, blocks: &[BlockExercises<'_>]) -> Option<usize> {
-    let current = progress.current.as_deref()?;
-    blocks.iter().position(|block| has(block, current))
+/// Returns the index of the block that the learner is in. That is the one with their current exercise,
+/// unless they have gone back to a finished block, for example for a review.
+fn current_block(progress: &Progress, blocks: &[BlockExercises<'_>]) -> usize {
+    let current = progress.current.as_deref().unwrap_or_default();
+    let with_current = blocks.iter().position(|block| has(block, current));
+    let first_unfinished = blocks
+        .iter()
+        .position(|block| !is_finished(progress, block));
+
+    with_current.max(first_unfinished).unwrap_or(0)
 }
 
 fn has(block: &BlockExercises<'_>, name: &str) -> bool {

@@ -248,7 +248,50 @@ fn every_block_has_a_theme_and_four_to_ten_hours_a_week() {
                 (240..=600).contains(&minutes.div_ceil(weeks)),
                 "{label}: {minutes} minutes"
             );
-            assert_eq!(entry.exercises[0].difficulty, Difficulty::Easy, "{label}");
+        }
+    });
+}
+
+#[test]
+fn every_block_of_junior_and_mid_starts_with_an_easy_exercise() {
+    for roadmap in ["junior", "mid"] {
+        for_each_learner_on(roadmap, |label, course, progress| {
+            for entry in blocks(course, progress, roadmap) {
+                let first = entry.exercises[0];
+                assert_eq!(
+                    first.difficulty,
+                    Difficulty::Easy,
+                    "{label}: {}",
+                    first.name
+                );
+            }
+        });
+    }
+}
+
+#[test]
+fn senior_starts_with_its_project() {
+    for_each_learner_on("senior", |label, course, progress| {
+        let first = roadmap_exercises(course, progress)[0];
+        assert_eq!(first.name, "raftkv_single_node", "{label}");
+    });
+}
+
+#[test]
+fn every_hard_problem_on_mid_follows_a_medium_one_of_its_pattern() {
+    for_each_learner_on("mid", |label, course, progress| {
+        let pattern = |problem: &Exercise| course.section_of(problem).unwrap().id.clone();
+        let mut problems = roadmap_exercises(course, progress);
+        problems.retain(|it| course.topic(it).id == "coding_practice");
+
+        for (index, problem) in problems.iter().enumerate() {
+            let leads_to_it = |earlier: &&Exercise| {
+                pattern(earlier) == pattern(problem) && earlier.difficulty == Difficulty::Medium
+            };
+            if problem.difficulty == Difficulty::Hard {
+                let is_prepared = problems[..index].iter().any(leads_to_it);
+                assert!(is_prepared, "{label}: {}", problem.name);
+            }
         }
     });
 }

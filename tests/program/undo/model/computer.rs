@@ -497,7 +497,7 @@ fn attempt(context: &mut Context, exercise: &Exercise, passing: usize) -> anyhow
     let copy = WorkingCopy::new(&context.workspace, &context.course, exercise);
     let recorded = judging::record(
         copy,
-        &verdict,
+        &verdict.into(),
         &sources,
         Occasion::Attempt,
         &mut context.store,
