@@ -70,8 +70,8 @@ fn text_that_varies_between_runs() {
         markers::CASE_LINE,
         &[
             "testing/seeded/src/lib.rs",
-            "labs/labbed/src/database.rs",
-            "labs/labbed/src/redis.rs",
+            "labs/database-lab/src/database.rs",
+            "labs/database-lab/src/redis.rs",
         ],
     );
 
@@ -81,7 +81,7 @@ fn text_that_varies_between_runs() {
         transcript,
         &[
             "testing/loopback/src/client.rs",
-            "projects/ordersbed/src/trace.rs",
+            "projects/orders-tests/src/trace.rs",
         ],
     );
 

@@ -25,7 +25,7 @@ def build(stage: str, target: Path) -> Path:
     source = ROOT / "exercises/24_from_scratch" / f"raftkv_{stage}" / "tests.rs"
     executable = target / f"raftkv_{stage}"
     command = ["rustc", "--edition=2024", "--test", str(source), "-o", str(executable)]
-    command += ["--extern", f"raftbed={target}/libraftbed.rlib", "-L", f"{target}/deps"]
+    command += ["--extern", f"raftkv_tests={target}/libraftkv_tests.rlib", "-L", f"{target}/deps"]
     subprocess.run(command, check=True)
     return executable
 
@@ -44,7 +44,7 @@ def main() -> int:
 
     groups = ROOT / "kit/groups"
     target = Path(os.environ.get("CARGO_TARGET_DIR", groups / "target")).resolve()
-    cargo = ["cargo", "build", "-q", "-p", "raftbed", "--target-dir", str(target)]
+    cargo = ["cargo", "build", "-q", "-p", "raftkv-tests", "--target-dir", str(target)]
     subprocess.run(cargo, cwd=groups, check=True)
 
     env = dict(os.environ)

@@ -106,7 +106,7 @@ DEEP_TESTS = (
     DeepTest("deep_labs_keep_kafka", owns=(*LABS, "tools/setup/kafka.sh")),
     DeepTest("deep_labs_are_private", owns=LABS),
     DeepTest("deep_labs_leak", owns=LABS),
-    DeepTest("deep_labs_without_rust", owns=("kit/labs/labbed/*",), uses=LABS),
+    DeepTest("deep_labs_without_rust", owns=("kit/labs/database-lab/*",), uses=LABS),
     DeepTest("deep_kubernetes", owns=("kit/labs/kubernetes-lab/*",), uses=OPERATIONS_LABS),
     DeepTest("deep_prometheus_lab", owns=("kit/labs/prometheus-lab/*",), uses=OPERATIONS_LABS),
     DeepTest(
@@ -114,16 +114,16 @@ DEEP_TESTS = (
         owns=("kit/labs/tool-runner/src/process.rs", "kit/labs/bash-runner/src/outage.rs"),
         uses=OPERATIONS_LABS,
     ),
-    DeepTest("deep_terraform_labs", owns=("kit/labs/tfbed/*",), uses=OPERATIONS_LABS),
+    DeepTest("deep_terraform_labs", owns=("kit/labs/terraform-lab/*",), uses=OPERATIONS_LABS),
     DeepTest(
         "deep_respd_matches_redis",
-        owns=("kit/projects/respd-api/*", "exercises/*/respd_*/tests.rs"),
-        uses=("kit/services/socketbed/*",),
+        owns=("kit/projects/respd-tests/*", "exercises/*/respd_*/tests.rs"),
+        uses=("kit/services/tcp-tests/*",),
     ),
     DeepTest(
         "deep_gateway_matches_nginx",
         owns=(
-            "kit/projects/gateway-api/*",
+            "kit/projects/gateway-tests/*",
             "exercises/24_from_scratch/gateway_*/tests.rs",
             "tools/checks/nginx_gateway.py",
         ),
@@ -138,16 +138,16 @@ DEEP_TESTS = (
     DeepTest(
         "deep_orders_is_isolated",
         owns=(
-            "kit/projects/ordersbed/*",
+            "kit/projects/orders-tests/*",
             "kit/tool-sims/awssim/*",
             "tools/checks/orders_*",
             "tools/checks/moto_*",
         ),
     ),
-    DeepTest("deep_orders_references", uses=("kit/projects/ordersbed/*",)),
+    DeepTest("deep_orders_references", uses=("kit/projects/orders-tests/*",)),
     DeepTest(
         "deep_raft",
-        owns=("kit/projects/raftbed/*", "solutions/projects/raftkv/*", "tools/checks/raft_*"),
+        owns=("kit/projects/raftkv-tests/*", "solutions/projects/raftkv/*", "tools/checks/raft_*"),
         uses=("*/variants/raftkv_*",),
     ),
     DeepTest(
@@ -168,7 +168,7 @@ DEEP_TESTS = (
     DeepTest(
         "deep_output",
         owns=("kit/services/subprocess/*",),
-        uses=("kit/services/socketbed/*", "kit/projects/raftbed/*"),
+        uses=("kit/services/tcp-tests/*", "kit/projects/raftkv-tests/*"),
     ),
     DeepTest(
         "deep_advice",
@@ -199,7 +199,7 @@ DEEP_TESTS = (
     DeepTest(
         "deep_variant_of_raftkv",
         owns=("*/variants/raftkv_*", "exercises/*/raftkv_*/tests.rs"),
-        uses=("kit/projects/raftbed/*",),
+        uses=("kit/projects/raftkv-tests/*",),
     ),
     DeepTest("deep_variant_of_conduit_limits", owns=("*/variants/conduit_limits/*",)),
     DeepTest("deep_flask_sample"),
@@ -213,7 +213,7 @@ DEEP_TESTS = (
     DeepTest(
         "deep_parcels",
         owns=("solutions/projects/parcels/*", "tests/repository/parcels/*"),
-        uses=("kit/services/kafkabed/*", "kit/projects/parcels-api/*"),
+        uses=("kit/services/kafka-tests/*", "kit/projects/parcels-tests/*"),
         runs_in_ci=False,
     ),
     DeepTest("deep_production", uses=PROJECTS, runs_in_ci=False),

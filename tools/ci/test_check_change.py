@@ -139,8 +139,8 @@ class References(unittest.TestCase):
 
     def test_a_projects_kit_crate_runs_that_projects_last_stage(self):
         cases = {
-            "kit/projects/raftbed/src/sim/invariants.rs": ["raftkv_snapshots:python"],
-            "kit/projects/respd-api/src/lib.rs": ["respd_cluster:python"],
+            "kit/projects/raftkv-tests/src/sim/invariants.rs": ["raftkv_snapshots:python"],
+            "kit/projects/respd-tests/src/lib.rs": ["respd_cluster:python"],
             "kit/projects/conduit-payments/src/lib.rs": ["conduit_game_day:rust"],
         }
         for path, expected in cases.items():
@@ -148,7 +148,7 @@ class References(unittest.TestCase):
                 self.assertEqual(names(choose([path]).references), expected)
 
     def test_rafts_kit_also_runs_its_own_tests_and_the_other_references(self):
-        plan = choose(["kit/projects/raftbed/src/sim/invariants.rs"])
+        plan = choose(["kit/projects/raftkv-tests/src/sim/invariants.rs"])
         self.assertEqual(prefixes(plan)[:2], ["deep_registry_kit", "deep_raft"])
 
     def test_the_tickets_kit_crate_runs_a_ticket(self):
@@ -162,7 +162,7 @@ class SharedCode(unittest.TestCase):
         cases = {
             "kit/go/check/check.go": Language.GO,
             "kit/python/practice.py": Language.PYTHON,
-            "kit/projects/raftbed/src/lib.rs": Language.RUST,
+            "kit/projects/raftkv-tests/src/lib.rs": Language.RUST,
         }
         for path, language in cases.items():
             with self.subTest(path):
@@ -225,7 +225,7 @@ class SharedCode(unittest.TestCase):
 class KitCrates(unittest.TestCase):
     def test_a_changed_crate_is_checked_with_its_dependents(self):
         plan = choose(["kit/tool-sims/shellsim/src/lib.rs"])
-        crates = ["kit/tool-sims/buildsim", "kit/tool-sims/cisim", "kit/tool-sims/shellsim"]
+        crates = ["kit/tool-sims/dockersim", "kit/tool-sims/cisim", "kit/tool-sims/shellsim"]
         self.assertIn(registry_kit_command(crates), commands_of(plan))
 
     def test_no_limit_leaves_out_a_changed_crate(self):
@@ -291,7 +291,7 @@ class Limits(unittest.TestCase):
         self.assertEqual(self.sizes(plan), (limits.exercises, limits.references, limits.deep_tests))
 
     def test_a_plan_can_be_narrowed_to_one_check(self):
-        plan = narrow(choose(["kit/projects/raftbed/src/lib.rs"]), "raftkv")
+        plan = narrow(choose(["kit/projects/raftkv-tests/src/lib.rs"]), "raftkv")
         self.assertEqual(self.sizes(plan), (0, 1, 0))
 
 

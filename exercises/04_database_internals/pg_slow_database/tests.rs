@@ -1,4 +1,4 @@
-use labbed::{Budget, Database, Outcome, Plan, Script, SqlError, same};
+use database_lab::{Budget, Database, Outcome, Plan, Script, SqlError, same};
 use learner_files::Queries;
 
 const SCHEMA: &str = include_str!("schema.sql");

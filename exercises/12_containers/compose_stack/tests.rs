@@ -1,7 +1,7 @@
 //! Loads `compose.yaml` into a simulator and checks what `docker compose up` would do.
 
-use buildsim::Error;
-use buildsim::compose::{Phase, Postgres, Project, Service, Storage};
+use dockersim::Error;
+use dockersim::compose::{Phase, Postgres, Project, Service, Storage};
 
 const PASSWORD: &str = "from-the-shell";
 

@@ -2,7 +2,7 @@
 
 mod project;
 
-use buildsim::{Build, Builder, Content, Context, Error, Image, MB, Started};
+use dockersim::{Build, Builder, Content, Context, Error, Image, MB, Started};
 
 use project::{
     ENV, LOCK, MAIN, MAX_MB, OLD_BUILDS, OUTPUT, SHIPS_SOURCE, SOURCE, STALE_ADVICE, UNLOCKED,

@@ -1,4 +1,4 @@
-use tfbed::{Account, Aws, Checkout, Kind, Run, Shared, State, require_steps};
+use terraform_lab::{Account, Aws, Checkout, Kind, Run, Shared, State, require_steps};
 
 const ZONES: [&str; 3] = ["eu-west-1a", "eu-west-1b", "eu-west-1c"];
 const GROUP: &str = "shop-api";

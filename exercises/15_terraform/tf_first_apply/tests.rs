@@ -1,6 +1,6 @@
 use std::process::Command;
 
-use tfbed::{Aws, Checkout, Kind, Run, Shared, State, require_steps};
+use terraform_lab::{Aws, Checkout, Kind, Run, Shared, State, require_steps};
 
 const SERVICES: [&str; 2] = ["orders", "billing"];
 const RULES: [(u16, &str); 2] = [(443, "0.0.0.0/0"), (9090, "10.0.0.0/16")];

@@ -1,5 +1,5 @@
 use serde_json::json;
-use tfbed::{Aws, Checkout, Kind, Object, Run, Shared, State, require_steps};
+use terraform_lab::{Aws, Checkout, Kind, Object, Run, Shared, State, require_steps};
 
 const BUCKET: &str = "shop-terraform-state";
 const PROD_LOGS: &str = "/shop/prod/api";

@@ -1,6 +1,6 @@
 //! Works out which of the project's files reach a Docker build.
 
-use buildsim::Context;
+use dockersim::Context;
 
 use crate::docker::absolute;
 

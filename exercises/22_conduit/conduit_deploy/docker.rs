@@ -1,6 +1,6 @@
 //! Reads the project's Dockerfile, and interprets paths and image names.
 
-use buildsim::Outline;
+use dockersim::Outline;
 
 use crate::project;
 

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use blackbox::{Value, project_dir};
-use buildsim::{Container, Context};
+use dockersim::{Container, Context};
+use http_tests::{Value, project_dir};
 
 use crate::kubernetes::Manifest;
 use crate::validation::{items, text};
@@ -71,7 +71,7 @@ fn set_defaults(container: &mut Container, defaults: &[(&str, &str)]) {
 
 fn start(mut container: Container) -> Result<(), String> {
     set_defaults(&mut container, &LATER_VARIABLES);
-    buildsim::check_project(&project::read("Dockerfile"), &context(), &container, ADVICE)
+    dockersim::check_project(&project::read("Dockerfile"), &context(), &container, ADVICE)
 }
 
 fn context() -> Context {

@@ -8,9 +8,9 @@ mod validation;
 
 use std::time::Duration;
 
-use blackbox::{Database, Launch, Service, Signal, Value, poll};
 use build_context::{is_excluded, matches};
 use conduit_api::{registration, user_fields};
+use http_tests::{Database, Launch, Service, Signal, Value, poll};
 use kubernetes::{Manifest, is_tcp, strings};
 use validation::{items, text};
 
@@ -48,7 +48,7 @@ fn probes(manifest: &Manifest) -> Vec<(&'static str, &Value)> {
 /// Checks that `command` runs the service itself, so that the service gets the signals.
 fn check_command(command: &[String], owner: &str) {
     assert!(!command.is_empty(), "{owner} has no CMD or ENTRYPOINT");
-    if let Some(mistake) = buildsim::exec_form_mistake(command) {
+    if let Some(mistake) = dockersim::exec_form_mistake(command) {
         panic!("{owner} can't start the service. {mistake}");
     }
 

@@ -1,5 +1,5 @@
-use socketbed::room::check_busy_room;
-use socketbed::{Client, Server, show};
+use tcp_tests::room::check_busy_room;
+use tcp_tests::{Client, Server, show};
 
 #[track_caller]
 fn request(client: &mut Client, line: &str, response: &str) {

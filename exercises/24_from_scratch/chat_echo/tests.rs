@@ -1,8 +1,8 @@
 use std::time::Duration;
 
-use socketbed::load::check_concurrent_echoes;
-use socketbed::{Client, Launch, Server, expect_host};
 use subprocess::is_linux;
+use tcp_tests::load::check_concurrent_echoes;
+use tcp_tests::{Client, Launch, Server, expect_host};
 
 #[track_caller]
 fn expect_echo(client: &mut Client, line: impl AsRef<[u8]>) {

@@ -1,8 +1,8 @@
 use std::time::{Duration, Instant};
 
-use socketbed::room::check_busy_room;
-use socketbed::{Client, Launch, Server, eventually, patience, show, sleep_since};
 use subprocess::poll;
+use tcp_tests::room::check_busy_room;
+use tcp_tests::{Client, Launch, Server, eventually, patience, show, sleep_since};
 
 const MIB: usize = 1024 * 1024;
 

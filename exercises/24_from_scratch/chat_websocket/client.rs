@@ -1,6 +1,6 @@
 //! The tests' WebSocket client.
 
-use socketbed::{Client, Parsed, ReadError, Server, patience, show};
+use tcp_tests::{Client, Parsed, ReadError, Server, patience, show};
 
 pub const FIN: u8 = 0x80;
 pub const CONTINUATION: u8 = 0;

@@ -7,7 +7,7 @@ use client::{
     ACCEPT, BINARY, CLOSE, CONTINUATION, FIN, KEY, PING, PONG, TEXT, WebSocket, expect_status,
     expect_upgrade, frame, request,
 };
-use socketbed::{Client, Launch, Server, eventually};
+use tcp_tests::{Client, Launch, Server, eventually};
 
 const ORIGIN: &str = "https://chat.example";
 const MIB: usize = 1024 * 1024;
@@ -191,7 +191,7 @@ fn lines_from_both_protocols_have_one_order() {
     let mut ann = join(&server, "ann", &mut bob);
     let mut dan = join_by_tcp(&server, "dan");
     let mut cem = join(&server, "cem", &mut dan);
-    for batch in socketbed::load::batches(2000, 200) {
+    for batch in tcp_tests::load::batches(2000, 200) {
         let frames = batch.clone().flat_map(|n| frame(FIN | TEXT, n.to_string()));
         let lines = String::from_iter(batch.clone().map(|n| format!("{n}\n")));
         ann.tcp.send(Vec::from_iter(frames));

@@ -1,7 +1,7 @@
 use std::time::Instant;
 
-use gateway_api::Reply::{self, Close, Garbage, Hang, Status};
-use gateway_api::{CROWD, Gateway, OK, Trickle, get, health_check, with_interval};
+use gateway_tests::Reply::{self, Close, Garbage, Hang, Status};
+use gateway_tests::{CROWD, Gateway, OK, Trickle, get, health_check, with_interval};
 use serde_json::json;
 
 const ALL: [&str; 3] = ["a", "b", "c"];
@@ -243,5 +243,5 @@ fn serve_until_stopped() {
     let check =
         json!({"path": "/health", "interval_ms": 1000, "timeout_ms": 500, "fall": 3, "rise": 2});
     let orders = json!({"backends": ALL, "timeout_ms": 3000, "health_check": check});
-    gateway_api::serve(json!({"services": {"orders": orders}}));
+    gateway_tests::serve(json!({"services": {"orders": orders}}));
 }

@@ -1,7 +1,7 @@
 use std::time::Instant;
 
-use gateway_api::Reply::{Close, Garbage, Hang, Status};
-use gateway_api::{
+use gateway_tests::Reply::{Close, Garbage, Hang, Status};
+use gateway_tests::{
     Call, Gateway, NEVER_MS, OK, Pending, get, health_check, request, retry, sleep_until,
     with_interval,
 };
@@ -359,7 +359,7 @@ fn concurrent_requests_get_only_one_trial() {
 #[ignore]
 fn serve_until_stopped() {
     let breaker = json!({"failures": 3, "open_ms": 5000});
-    gateway_api::serve(json!({"services": {
+    gateway_tests::serve(json!({"services": {
         "orders": {"backends": ["a", "b"], "timeout_ms": 3000, "max_in_flight": 2, "breaker": breaker},
         "users": {"backends": ["c"], "timeout_ms": 3000},
     }}));

@@ -1,7 +1,7 @@
 use std::time::Instant;
 
-use gateway_api::Reply::{Close, Hang, Status};
-use gateway_api::{
+use gateway_tests::Reply::{Close, Hang, Status};
+use gateway_tests::{
     CROWD, Gateway, NEVER_MS, OK, Pending, Request, get, request, retry, sleep_until, with_interval,
 };
 use serde_json::{Map, Value, json};
@@ -457,7 +457,7 @@ fn canary_timeouts_are_failures() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    gateway_api::serve(json!({
+    gateway_tests::serve(json!({
         "admin_port": true,
         "api_keys": {"key-1": "ann", "key-2": "ann", "key-3": "bob"},
         "services": {"orders": {"timeout_ms": 30_000, "ttl_ms": 300_000, "auth": true}},

@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 use std::time::Instant;
 
-use gateway_api::Reply::{Close, Status};
-use gateway_api::{
+use gateway_tests::Reply::{Close, Status};
+use gateway_tests::{
     Gateway, Message, NEVER_MS, OK, Request, get, request, retry, sleep_until, with_interval,
 };
 use serde_json::{Map, Value, json};
@@ -349,7 +349,7 @@ fn the_attempts_share_a_trace_but_not_a_parent() {
 fn serve_until_stopped() {
     let mut orders = limited(3, 5000);
     orders["timeout_ms"] = 3000.into();
-    gateway_api::serve(config(
+    gateway_tests::serve(config(
         json!({"orders": orders, "docs": {"backends": ["c"], "timeout_ms": 3000}}),
     ));
 }

@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
-use gateway_api::Reply::{self, Close, Garbage, Hang, Reset, Status};
-use gateway_api::{
+use gateway_tests::Reply::{self, Close, Garbage, Hang, Reset, Status};
+use gateway_tests::{
     CROWD, Gateway, LARGE, NEVER_MS, OK, Request, Trickle, get, health_check, request, retry,
     sleep_until, with_interval,
 };
@@ -366,5 +366,5 @@ fn serve_until_stopped() {
     let retry =
         json!({"attempts": 3, "try_timeout_ms": 1500, "budget_percent": 25, "budget_max": 2});
     let orders = json!({"backends": ALL, "timeout_ms": 4000, "retry": retry});
-    gateway_api::serve(json!({"services": {"orders": orders}}));
+    gateway_tests::serve(json!({"services": {"orders": orders}}));
 }

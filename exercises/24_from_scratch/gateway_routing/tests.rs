@@ -1,5 +1,5 @@
-use gateway_api::Reply::{Close, Garbage, Status};
-use gateway_api::{
+use gateway_tests::Reply::{Close, Garbage, Status};
+use gateway_tests::{
     CHUNKED, CROWD, Gateway, LARGE, Message, OK, Trickle, chunk, get, request, sleep_until,
     with_interval,
 };
@@ -510,7 +510,7 @@ fn a_pool_does_not_limit_the_waiting_requests() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    gateway_api::serve(json!({"services": {
+    gateway_tests::serve(json!({"services": {
         "orders": {"backends": ["a"], "timeout_ms": 3000},
         "users": {"backends": ["c"], "timeout_ms": 3000},
     }}));

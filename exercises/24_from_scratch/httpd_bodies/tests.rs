@@ -1,11 +1,11 @@
 use std::time::Duration;
 
-use httpd_api::{
+use httpd_tests::{
     Expect, Http, binary, check_concurrent_connections, chunked, get, head, model, post,
     post_chunked,
 };
-use httpd_api::{check, check_on, check_unfinished};
-use socketbed::Server;
+use httpd_tests::{check, check_on, check_unfinished};
+use tcp_tests::Server;
 
 const MIB: usize = 1024 * 1024;
 

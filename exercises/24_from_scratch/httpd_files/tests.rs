@@ -1,5 +1,7 @@
-use httpd_api::{Expect, Http, Site, check, check_concurrent_pipelines, check_on, get, head, post};
-use socketbed::{Launch, Server};
+use httpd_tests::{
+    Expect, Http, Site, check, check_concurrent_pipelines, check_on, get, head, post,
+};
+use tcp_tests::{Launch, Server};
 
 /// The file that the tests edit, and the targets that lead to it. The last one is a symbolic link.
 const NEWS: &str = "news/index.html";
@@ -546,5 +548,5 @@ fn an_edit_in_the_middle_of_a_large_file_changes_its_tag() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    httpd_api::serve();
+    httpd_tests::serve();
 }

@@ -1,5 +1,5 @@
-use httpd_api::{Expect, Http, Site, check, check_on, check_rejected, get, head, post_chunked};
-use socketbed::{Server, show};
+use httpd_tests::{Expect, Http, Site, check, check_on, check_rejected, get, head, post_chunked};
+use tcp_tests::{Server, show};
 
 /// A server may read a body that it needs differently from one that it discards.
 const STARTS: [&str; 3] = ["POST /echo", "GET /echo/a", "PUT /nowhere"];
@@ -218,5 +218,5 @@ fn invalid_bytes_are_found_wherever_a_later_request_is_split() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    httpd_api::serve();
+    httpd_tests::serve();
 }

@@ -1,11 +1,11 @@
 use std::time::{Duration, Instant};
 
-use httpd_api::timing::{Seen, expect_lingering_close, pause, watch};
-use httpd_api::{
+use httpd_tests::timing::{Seen, expect_lingering_close, pause, watch};
+use httpd_tests::{
     Expect, Http, binary, check, check_concurrent_pipelines, check_on, chunked, get, head, model,
     post, post_chunked,
 };
-use socketbed::{Server, eventually, patience};
+use tcp_tests::{Server, eventually, patience};
 
 /// Sends the requests on one connection: first one at a time, and then all in a single write.
 #[track_caller]

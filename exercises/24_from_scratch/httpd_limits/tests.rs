@@ -1,11 +1,11 @@
 use std::time::{Duration, Instant};
 
-use httpd_api::timing::{
+use httpd_tests::timing::{
     SHORT_TIMEOUT_MS, Seen, expect_no_early_reset, expect_not_early, pause, watch, with_timeout,
 };
-use httpd_api::{Expect, Http, Site, binary, check, check_on, check_rejected, chunked};
-use httpd_api::{get, head, post, post_chunked};
-use socketbed::{Client, Launch, Server, eventually, patience};
+use httpd_tests::{Expect, Http, Site, binary, check, check_on, check_rejected, chunked};
+use httpd_tests::{get, head, post, post_chunked};
+use tcp_tests::{Client, Launch, Server, eventually, patience};
 
 const HEAD_LIMIT: usize = 8192;
 const REQUEST_TIMEOUT: &str = "REQUEST_TIMEOUT_MS";
@@ -529,5 +529,5 @@ fn a_client_that_stops_reading_an_echo_is_disconnected() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    httpd_api::serve();
+    httpd_tests::serve();
 }

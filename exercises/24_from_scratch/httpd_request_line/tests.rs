@@ -1,11 +1,11 @@
 use std::net::Ipv4Addr;
 use std::time::Duration;
 
-use httpd_api::{
+use httpd_tests::{
     Expect, Http, check, check_concurrent_connections, check_on, check_unfinished, expect_host,
     get, head, model,
 };
-use socketbed::Server;
+use tcp_tests::Server;
 
 const GREETING: &str = "Hello, world!\n";
 const TEXT: &str = "text/plain; charset=utf-8";

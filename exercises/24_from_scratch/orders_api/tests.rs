@@ -1,4 +1,4 @@
-use ordersbed::{Function, Reply, Request, Shop, Stage, order_request};
+use orders_tests::{Function, Reply, Request, Shop, Stage, order_request};
 use serde_json::json;
 
 const STAGE: Stage = Stage::Api;

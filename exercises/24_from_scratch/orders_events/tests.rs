@@ -1,7 +1,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use ordersbed::{Fault, Function, Shop, Stage, arn};
+use orders_tests::{Fault, Function, Shop, Stage, arn};
 use serde_json::{Value, json};
 
 const STAGE: Stage = Stage::Events;

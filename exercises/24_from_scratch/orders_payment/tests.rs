@@ -1,7 +1,7 @@
-//! After every call, `ordersbed` also compares the orders with the stock and the bank's charges.
+//! After every call, `orders-tests` also compares the orders with the stock and the bank's charges.
 
-use ordersbed::Function::Charge;
-use ordersbed::{Shop, Stage};
+use orders_tests::Function::Charge;
+use orders_tests::{Shop, Stage};
 
 const STAGE: Stage = Stage::Payment;
 const OUTCOMES: [(&str, &str); 2] = [("visa", "paid"), ("stolen", "cancelled")];

@@ -1,7 +1,7 @@
-//! After every call, `ordersbed` also compares the orders with the stock, the charges and the receipts.
+//! After every call, `orders-tests` also compares the orders with the stock, the charges and the receipts.
 
-use ordersbed::Function::{self, Announce, Charge, PlaceOrder, ReserveStock, Ship};
-use ordersbed::{Fault, Shop, Stage, arn};
+use orders_tests::Function::{self, Announce, Charge, PlaceOrder, ReserveStock, Ship};
+use orders_tests::{Fault, Shop, Stage, arn};
 use serde_json::json;
 
 const STAGE: Stage = Stage::Recovery;

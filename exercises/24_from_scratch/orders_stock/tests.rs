@@ -1,7 +1,7 @@
-//! After every call, `ordersbed` also checks that the stock adds up and that each change is legal.
+//! After every call, `orders-tests` also checks that the stock adds up and that each change is legal.
 
-use ordersbed::Function::ReserveStock;
-use ordersbed::{Shop, Stage};
+use orders_tests::Function::ReserveStock;
+use orders_tests::{Shop, Stage};
 
 const STAGE: Stage = Stage::Stock;
 

@@ -1,12 +1,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kafkabed::{RawRecord, Record, Request, StoredRecord};
-use parcels_api::events::{
+use kafka_tests::{RawRecord, Record, Request, StoredRecord};
+use parcels_tests::events::{
     Group, Member, PARTITIONS, Reply, Writes, check_acks, describe, list, new_event, record_of,
 };
-use parcels_api::proto::{Scan, ScanEvent};
-use parcels_api::{Code, Collector, Signal, TraceContext, check, note};
+use parcels_tests::proto::{Scan, ScanEvent};
+use parcels_tests::{Code, Collector, Signal, TraceContext, check, note};
 
 /// The time that a wrong answer gets to reveal itself. A correct one passes however long this is.
 const MOMENT: Duration = Duration::from_millis(400);
@@ -560,5 +560,5 @@ fn poison_messages_are_only_committed_once_their_copy_is_stored() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    parcels_api::events::serve_consumers();
+    parcels_tests::events::serve_consumers();
 }

@@ -1,9 +1,9 @@
-use parcels_api::proto::ScanStatus::{Delivered, InTransit, PickedUp, Unspecified};
-use parcels_api::proto::{
+use parcels_tests::proto::ScanStatus::{Delivered, InTransit, PickedUp, Unspecified};
+use parcels_tests::proto::{
     CreateParcelRequest, NewerScanRequest, Parcel, RecordScanRequest, ReturnParcelRequest, SERVING,
     Scan,
 };
-use parcels_api::{
+use parcels_tests::{
     Call, Client, Code, Demo, Rpc, Shared, System, check, check_eq, create, get, health, scan,
     unique_id,
 };

@@ -1,6 +1,6 @@
-use parcels_api::proto::Route;
-use parcels_api::proto::ScanStatus::{Delivered, PickedUp};
-use parcels_api::{
+use parcels_tests::proto::Route;
+use parcels_tests::proto::ScanStatus::{Delivered, PickedUp};
+use parcels_tests::{
     Client, Code, Demo, Identity, Pki, ROUTING, Routing, SCANNER, SHOP, Shared, System, check,
     check_eq, create, estimate, fail, get, health, note, scan, unique_id, watch,
 };

@@ -1,11 +1,11 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use kafkabed::{StoredRecord, partition_for};
-use parcels_api::events::{PARTITIONS, Producer, Writes, check_acks, decode, describe, list};
-use parcels_api::proto::ScanStatus::{Delivered, InTransit, PickedUp};
-use parcels_api::proto::{RecordScanRequest, Scan};
-use parcels_api::{
+use kafka_tests::{StoredRecord, partition_for};
+use parcels_tests::events::{PARTITIONS, Producer, Writes, check_acks, decode, describe, list};
+use parcels_tests::proto::ScanStatus::{Delivered, InTransit, PickedUp};
+use parcels_tests::proto::{RecordScanRequest, Scan};
+use parcels_tests::{
     Code, Collector, Env, Signal, SpanKind, TraceContext, check, check_eq, create, fail, get, note,
     scan, wait_up_to, watch,
 };
@@ -477,5 +477,5 @@ fn traces_show_a_rejected_record_as_an_error() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    parcels_api::events::serve_producer();
+    parcels_tests::events::serve_producer();
 }

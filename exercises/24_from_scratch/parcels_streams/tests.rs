@@ -1,8 +1,8 @@
 use std::time::{Duration, Instant};
 
-use parcels_api::proto::ScanStatus::{Delivered, InTransit, PickedUp};
-use parcels_api::proto::{PlanRouteRequest, Route, Scan, WatchParcelRequest};
-use parcels_api::{
+use parcels_tests::proto::ScanStatus::{Delivered, InTransit, PickedUp};
+use parcels_tests::proto::{PlanRouteRequest, Route, Scan, WatchParcelRequest};
+use parcels_tests::{
     Call, Client, Code, Demo, Incoming, Port, ROUTING_TIMEOUT, Routing, Service, Shared, Signal,
     System, check, check_eq, create, estimate, fail, get, note, retry, scan, unique_id, wait,
     watch,

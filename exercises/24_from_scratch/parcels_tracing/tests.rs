@@ -1,9 +1,9 @@
 use std::iter;
 use std::time::{Duration, Instant};
 
-use parcels_api::proto::ScanStatus::{Delivered, PickedUp};
-use parcels_api::proto::{PlanRouteRequest, Route};
-use parcels_api::{
+use parcels_tests::proto::ScanStatus::{Delivered, PickedUp};
+use parcels_tests::proto::{PlanRouteRequest, Route};
+use parcels_tests::{
     Code, Demo, Dependency, ExportRequest, Incoming, Pki, Port, ROUTING, Routing, Rpc, SCANNER,
     Shared, Signal, Span, SpanKind, System, TraceContext, check, check_eq, create, estimate, fail,
     get, health, note, scan, unique_id, wait, wait_up_to,
@@ -610,7 +610,7 @@ fn a_full_span_queue_does_not_prevent_a_clean_exit() {
 #[test]
 #[ignore]
 fn collect_evidence() {
-    parcels_api::collect_evidence();
+    parcels_tests::collect_evidence();
 }
 
 #[test]

@@ -1,10 +1,10 @@
-//! Most tests run the scenario of the same name in the kit's `raftbed/src/scenarios/clients.rs`, usually
+//! Most tests run the scenario of the same name in the kit's `raftkv-tests/src/scenarios/clients.rs`, usually
 //! in several variations. The simulator checks the safety rules after every event.
 //!
 //! A test that runs as an earlier `Stage` leaves out the checks that need a later part.
 
-use raftbed::scenarios::clients;
-use raftbed::{N1, N2, N3, Op, Stage};
+use raftkv_tests::scenarios::clients;
+use raftkv_tests::{N1, N2, N3, Op, Stage};
 
 #[test]
 fn a_retried_write_takes_effect_once() {
@@ -136,5 +136,5 @@ fn the_history_is_linearizable_under_random_faults() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    raftbed::serve();
+    raftkv_tests::serve();
 }

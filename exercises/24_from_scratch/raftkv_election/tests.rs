@@ -1,4 +1,4 @@
-//! Most tests run the scenario of the same name in the kit's `raftbed/src/scenarios/election.rs`, usually in
+//! Most tests run the scenario of the same name in the kit's `raftkv-tests/src/scenarios/election.rs`, usually in
 //! several variations. The simulator checks the safety rules after every event.
 //!
 //! The tests that are written out here deliver no message twice or after its term, so they don't need
@@ -6,8 +6,8 @@
 
 use std::ops::Range;
 
-use raftbed::scenarios::election;
-use raftbed::{Mark, N1, N2, N3, N4, N5, Role, Simulation, Stage};
+use raftkv_tests::scenarios::election;
+use raftkv_tests::{Mark, N1, N2, N3, N4, N5, Role, Simulation, Stage};
 
 #[test]
 fn a_single_node_elects_itself() {
@@ -200,5 +200,5 @@ fn elections_survive_random_faults() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    raftbed::serve();
+    raftkv_tests::serve();
 }

@@ -1,10 +1,10 @@
-//! Most tests run the scenario of the same name in the kit's `raftbed/src/scenarios/recovery.rs`, usually
+//! Most tests run the scenario of the same name in the kit's `raftkv-tests/src/scenarios/recovery.rs`, usually
 //! in several variations. The simulator checks the safety rules after every event.
 //!
 //! A test that runs as an earlier `Stage` leaves out the checks that need a later part.
 
-use raftbed::scenarios::recovery;
-use raftbed::{N1, N2, N3, Simulation, Stage};
+use raftkv_tests::scenarios::recovery;
+use raftkv_tests::{N1, N2, N3, Simulation, Stage};
 
 #[test]
 fn an_idle_cluster_keeps_its_terms_when_it_restarts() {
@@ -142,5 +142,5 @@ fn writes_are_linearizable_under_random_crashes() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    raftbed::serve();
+    raftkv_tests::serve();
 }

@@ -1,10 +1,10 @@
-//! Most tests run the scenario of the same name in the kit's `raftbed/src/scenarios/replication.rs`, usually
+//! Most tests run the scenario of the same name in the kit's `raftkv-tests/src/scenarios/replication.rs`, usually
 //! in several variations. The simulator checks the safety rules after every event.
 //!
 //! A test that runs as an earlier `Stage` or without recovery leaves out the checks that need a later part.
 
-use raftbed::scenarios::{election, replication};
-use raftbed::{N1, N2, N3, N4, N5, Node, Op, Reply, Simulation, Stage};
+use raftkv_tests::scenarios::{election, replication};
+use raftkv_tests::{N1, N2, N3, N4, N5, Node, Op, Reply, Simulation, Stage};
 
 #[test]
 fn a_single_node_applies_its_writes() {
@@ -396,5 +396,5 @@ fn writes_are_linearizable_under_random_faults() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    raftbed::serve();
+    raftkv_tests::serve();
 }

@@ -1,4 +1,4 @@
-use raftbed::{Op, Simulation, Stage};
+use raftkv_tests::{Op, Simulation, Stage};
 
 /// Runs `requests` against one node. `expect_result` takes a client's number, a request and its result.
 fn on_one_node(requests: impl Fn(&mut Simulation)) {
@@ -114,5 +114,5 @@ fn clients_share_the_keys() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    raftbed::serve();
+    raftkv_tests::serve();
 }

@@ -1,7 +1,7 @@
-//! Each test runs the scenario of the same name in the kit's `raftbed/src/scenarios/snapshots.rs`, usually in
+//! Each test runs the scenario of the same name in the kit's `raftkv-tests/src/scenarios/snapshots.rs`, usually in
 //! several variations. The simulator checks the safety rules after every event.
 
-use raftbed::scenarios::snapshots;
+use raftkv_tests::scenarios::snapshots;
 
 #[test]
 fn storage_is_bounded_on_every_node() {
@@ -91,5 +91,5 @@ fn the_history_is_linearizable_under_random_faults() {
 #[test]
 #[ignore]
 fn serve_until_stopped() {
-    raftbed::serve();
+    raftkv_tests::serve();
 }

@@ -1,8 +1,8 @@
-use respd_api::contention::{
+use respd_tests::contention::{
     Contents, ONE_ENTRY, check_kill_under_contention, evict_concurrently, overwrite_concurrently,
 };
-use respd_api::{Expiry, Redis, Reply, Workload, check_torn, command, error, file_sizes, ok};
-use socketbed::{Client, Launch, Server};
+use respd_tests::{Expiry, Redis, Reply, Workload, check_torn, command, error, file_sizes, ok};
+use tcp_tests::{Client, Launch, Server};
 
 const REORDERED: &str =
     "after concurrent writes, a restart recovered different data than clients had seen";

@@ -1,7 +1,7 @@
 use std::net::SocketAddr;
 
-use respd_api::{Redis, Reply, command, error, ok, pong, slot};
-use socketbed::{Launch, Server};
+use respd_tests::{Redis, Reply, command, error, ok, pong, slot};
+use tcp_tests::{Launch, Server};
 
 /// The first slot, the last slot and the owner of each range.
 type Ranges = [(u16, u16, usize)];

@@ -1,8 +1,8 @@
 use std::ops::Range;
 
-use respd_api::contention::{check_no_lost_updates, check_usage_under_contention};
-use respd_api::{Command, Expiry, Redis, Reply, Workload, command, error, ok, race};
-use socketbed::{Client, Launch, Server};
+use respd_tests::contention::{check_no_lost_updates, check_usage_under_contention};
+use respd_tests::{Command, Expiry, Redis, Reply, Workload, command, error, ok, race};
+use tcp_tests::{Client, Launch, Server};
 
 fn start(limit: usize) -> Server {
     Launch::new().env("MAXMEMORY", limit).start()

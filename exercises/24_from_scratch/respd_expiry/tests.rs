@@ -1,8 +1,8 @@
 use std::time::{Duration, Instant};
 
-use respd_api::contention::{check_no_lost_updates, check_writes_during_expiration};
-use respd_api::{Expiry, Redis, Reply, Workload, check_interleavings, command, error, ok};
-use socketbed::{Server, sleep_since};
+use respd_tests::contention::{check_no_lost_updates, check_writes_during_expiration};
+use respd_tests::{Expiry, Redis, Reply, Workload, check_interleavings, command, error, ok};
+use tcp_tests::{Server, sleep_since};
 
 // Tests that share a server start by overwriting the key "a".
 

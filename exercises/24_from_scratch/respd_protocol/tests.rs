@@ -1,9 +1,9 @@
 use std::time::Duration;
 
-use respd_api::{Command, Redis, Reply, command, error, pong};
-use socketbed::load::check_concurrent_echoes;
-use socketbed::{Client, Launch, Server, expect_host, show};
+use respd_tests::{Command, Redis, Reply, command, error, pong};
 use subprocess::is_linux;
+use tcp_tests::load::check_concurrent_echoes;
+use tcp_tests::{Client, Launch, Server, expect_host, show};
 
 /// Sends `HELLO`, and checks that the reply describes protocol `version`.
 #[track_caller]

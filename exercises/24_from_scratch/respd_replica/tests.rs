@@ -2,14 +2,16 @@ use std::fs;
 use std::net::TcpListener;
 use std::time::{Duration, Instant};
 
-use respd_api::contention::{ONE_ENTRY, evict_concurrently, overwrite_concurrently, write_backlog};
-use respd_api::{
+use fault_injection::tcp::Proxy;
+use respd_tests::contention::{
+    ONE_ENTRY, evict_concurrently, overwrite_concurrently, write_backlog,
+};
+use respd_tests::{
     Expiry, Pair, Redis, Reply, Workload, check_atomicity, command, error, file_sizes, ok,
     replica_of,
 };
-use socketbed::{Client, Launch, patience, sleep_since};
 use subprocess::poll;
-use testbed::tcp::Proxy;
+use tcp_tests::{Client, Launch, patience, sleep_since};
 
 #[track_caller]
 fn check_read_only(reader: &mut Client) {

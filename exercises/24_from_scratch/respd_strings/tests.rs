@@ -1,10 +1,10 @@
 use std::time::Duration;
 
-use respd_api::contention::check_no_lost_updates;
-use respd_api::{
+use respd_tests::contention::check_no_lost_updates;
+use respd_tests::{
     Redis, Reply, Workload, check_atomicity, check_interleavings, command, error, ok, race,
 };
-use socketbed::Server;
+use tcp_tests::Server;
 
 // Tests that share a server use different keys.
 

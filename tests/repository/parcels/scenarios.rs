@@ -8,13 +8,13 @@
 use std::thread;
 use std::time::Duration;
 
-use kafkabed::{Proxy, RawRecord, Record};
-use parcels_api::events::{
+use kafka_tests::{Proxy, RawRecord, Record};
+use parcels_tests::events::{
     Group, Member, Producer, Reply, Writes, decode, list, new_event, record_of, wait_for_kafka,
 };
-use parcels_api::proto::Scan;
-use parcels_api::proto::ScanStatus::{Delivered, InTransit};
-use parcels_api::{
+use parcels_tests::proto::Scan;
+use parcels_tests::proto::ScanStatus::{Delivered, InTransit};
+use parcels_tests::{
     Code, Dependency, ExportRequest, Signal, System, check, check_eq, get, note, scan,
 };
 

@@ -20,11 +20,11 @@ pub const PARTIAL_SOLUTION: &str = "up_to_part_";
 
 // What the records' hashes leave out, because it varies between runs
 
-/// Starts a line on which `seeded` names the failed case, or `labbed` the test's schema or keys.
+/// Starts a line on which `seeded` names the failed case, or `database-lab` the test's schema or keys.
 /// The line is also ignored when failures are grouped.
 pub const CASE_LINE: &str = "this was ";
 
-/// Starts a transcript from `loopback` or `ordersbed`, which has dates and random keys, and depends on
+/// Starts a transcript from `loopback` or `orders-tests`, which has dates and random keys, and depends on
 /// how much had arrived.
 pub const TRANSCRIPT: &str = "\n  transcript for ";
 

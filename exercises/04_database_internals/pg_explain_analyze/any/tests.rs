@@ -1,4 +1,4 @@
-use labbed::{Budget, Database, Plan, Script, same};
+use database_lab::{Budget, Database, Plan, Script, same};
 use learner_files::Queries;
 
 const SCHEMA: &str = include_str!("schema.sql");

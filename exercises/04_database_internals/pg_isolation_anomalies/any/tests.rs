@@ -1,4 +1,4 @@
-use labbed::{Database, Script, same};
+use database_lab::{Database, Script, same};
 use learner_files::Queries;
 
 /// Customer 7 has 60 in account 1 and 40 in account 2. Customer 8 has 500 in account 3.

@@ -1,4 +1,4 @@
-use labbed::{Database, Outcome, Script, same};
+use database_lab::{Database, Outcome, Script, same};
 use learner_files::Queries;
 
 /// Jobs 1 to 5 are available, in that order.

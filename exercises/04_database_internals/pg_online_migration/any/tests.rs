@@ -1,4 +1,4 @@
-use labbed::{Call, Database, Script, SqlError, same};
+use database_lab::{Call, Database, Script, SqlError, same};
 use learner_files::Queries;
 
 const SCHEMA: &str = include_str!("schema.sql");

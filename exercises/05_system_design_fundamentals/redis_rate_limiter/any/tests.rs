@@ -1,4 +1,4 @@
-use labbed::{Redis, Reply, same};
+use database_lab::{Redis, Reply, same};
 use learner_files::Sql;
 
 const FILE: &str = "limiter.lua";

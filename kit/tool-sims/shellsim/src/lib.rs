@@ -1,4 +1,4 @@
-//! The shell that runs the `RUN` steps of `buildsim` and the scripts of `cisim`. Exercises don't
+//! The shell that runs the `RUN` steps of `dockersim` and the scripts of `cisim`. Exercises don't
 //! use this crate directly.
 //!
 //! A [`Shell`] interprets the language and the builtins. Its [`Host`] provides the files and the

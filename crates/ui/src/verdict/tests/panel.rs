@@ -291,7 +291,7 @@ fn a_simulation_shows_its_schedule_and_no_location_in_the_kit() {
     ];
     let mut verdict = stage_failure("election safety: a term has two leaders", &details);
     verdict.failures[0].location =
-        Some("/build/kit/projects/raftbed/src/sim/report.rs:241:9".into());
+        Some("/build/kit/projects/raftkv-tests/src/sim/report.rs:241:9".into());
 
     let shown = plain(&verdict, viewport(89, 7));
     assert!(shown.contains("then gets a heartbeat"), "{shown}");
