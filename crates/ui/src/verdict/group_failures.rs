@@ -40,11 +40,11 @@ fn substance(failure: &Failure) -> impl Iterator<Item = &str> {
 /// Returns the `todo!` message if that is what caused the failure. It is empty unless `is_described`.
 pub fn step(failure: &Failure, is_described: bool) -> Option<&str> {
     let rest = failure.message.strip_prefix(TODO_PREFIX)?;
-    let first = rest
-        .lines()
-        .next()
-        .filter(|_| is_described)
-        .unwrap_or_default();
+    if !is_described {
+        return Some("");
+    }
+
+    let first = rest.lines().next().unwrap_or_default();
     Some(first.trim_start_matches(':').trim())
 }
 

@@ -58,9 +58,10 @@ impl<'a> View<'a> {
     }
 
     pub fn known_mistake(&self) -> Option<&'a KnownMistake> {
-        self.verdict
-            .known_mistake()
-            .filter(|_| !self.options.hides_mistake)
+        if self.options.hides_mistake {
+            return None;
+        }
+        self.verdict.known_mistake()
     }
 
     pub(super) fn failures(&self) -> Vec<&'a ExplainedFailure> {
