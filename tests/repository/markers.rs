@@ -100,10 +100,6 @@ fn text_that_is_rewritten_or_ranked() {
     let question = markers::INFINITE_LOOP.trim_end_matches('?');
     assert_written(question, &["testing/counted/src/deadline.rs"]);
 
-    assert_written(
-        markers::SIMULATOR_LIMITATION,
-        &["tool-sims/sim-common/src/limitation.rs"],
-    );
     assert_written(markers::SEED_COMMAND, &["testing/seeded/src/lib.rs"]);
     assert_written(
         markers::SCENARIO_HEADING,

@@ -38,10 +38,6 @@ pub const GROWS_TOO_FAST: &str = "The time grows too fast.";
 /// may just be slow.
 pub const INFINITE_LOOP: &str = "Is there an infinite loop?";
 
-/// Appears in `sim-common`'s message when a simulator can't run a file that may be valid. The screen prefers
-/// that advice to the simulated result.
-pub const SIMULATOR_LIMITATION: &str = "This is a limitation of the simulator";
-
 /// Precedes the seed of a case that failed in `seeded`, which doesn't know the exercise's name. The
 /// judge completes the command.
 pub const SEED_COMMAND: &str = "`backlings run EXERCISE --seed ";

@@ -2,7 +2,7 @@
 
 use backlings_base::text::{self, count};
 use backlings_diagnosis::ExplainedFailure;
-use backlings_judge::Location;
+use backlings_judge::{FailureKind, Location};
 
 use super::rows::{Ranking, Row, Tier, demote_after, join, ranked};
 use super::wrapping::Format;
@@ -70,7 +70,11 @@ pub(super) fn failure_rows(
     let (pointers, lines): (Vec<String>, Vec<String>) = message_lines(&message, format.style)
         .map(|line| format!("    {line}"))
         .partition(|line| message::is_pointer(line));
-    rows.extend(message::rows(&lines, format));
+    if first.is(FailureKind::Unsupported) {
+        rows.extend(message::limitation_rows(&lines, format));
+    } else {
+        rows.extend(message::rows(&lines, format));
+    }
     rows.extend(error_rows(first, format));
 
     let mut location = location(first, format);

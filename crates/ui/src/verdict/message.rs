@@ -38,14 +38,16 @@ struct Position {
 
 /// Wraps and ranks the lines of a message, which may have tables and shell commands.
 pub(super) fn rows(lines: &[String], format: Format<'_>) -> Vec<Row> {
-    // These are the labels of the expected and actual results and, last, their first difference.
-    let is_limitation = |line: &String| line.contains(markers::SIMULATOR_LIMITATION);
-    let essentials = if lines.iter().any(is_limitation) {
-        // A result that a simulator couldn't judge matters less than the rewrite above it.
-        Vec::new()
-    } else {
-        comparison(lines).unwrap_or_default()
-    };
+    rows_around(&comparison(lines).unwrap_or_default(), lines, format)
+}
+
+/// Like [`rows`], for a result that a simulator couldn't judge, which matters less than the advice above it.
+pub(super) fn limitation_rows(lines: &[String], format: Format<'_>) -> Vec<Row> {
+    rows_around(&[], lines, format)
+}
+
+/// The `essentials` are the labels of the expected and actual results and, last, their first difference.
+fn rows_around(essentials: &[Position], lines: &[String], format: Format<'_>) -> Vec<Row> {
     let differing_column = essentials
         .last()
         .map(|&difference| column_of(difference, lines));

@@ -307,6 +307,7 @@ fn a_simulators_rewrite_outranks_the_result_that_it_could_not_judge() {
         a push to main, commit 1: expected a passing `pytest` for this commit, got:\n  \
         build: Success, `pip install -r requirements.txt`";
     let mut verdict = stage_failure(message, &[]);
+    verdict.failures[0].facts.kinds = [FailureKind::Unsupported].into();
     verdict.notes = vec![RunNote::Remark("The simulator ignores a command.".into()); 3];
 
     let shown = plain(&verdict, viewport(89, 8));
