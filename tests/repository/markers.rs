@@ -99,12 +99,6 @@ fn text_that_is_rewritten_or_ranked() {
     // A deadline adds the question mark separately.
     let question = markers::INFINITE_LOOP.trim_end_matches('?');
     assert_written(question, &["testing/counted/src/deadline.rs"]);
-
-    assert_written(markers::SEED_COMMAND, &["testing/seeded/src/lib.rs"]);
-    assert_written(
-        markers::SCENARIO_HEADING,
-        &["simulation/prodsim/src/incident/replay_hint.rs"],
-    );
 }
 
 #[test]

@@ -593,9 +593,7 @@ fn incident() -> Incident {
 /// Checks a scenario's objectives, and whether it pages. Only the evidence includes the state of the
 /// alert, and the environment configures its collection, so that runs in a child process.
 fn check_alert(scenario: &str, should_page: bool) {
-    println!(
-        "To see the evidence for this test, run:\nbacklings inspect {EXERCISE} --scenario {scenario}"
-    );
+    println!("{}", prodsim::evidence_hint(EXERCISE, scenario));
     let dir = env::temp_dir().join(format!("{EXERCISE}-{}-{scenario}", process::id()));
     fs::create_dir_all(&dir).expect("could not create a temporary directory");
     let prefix = env::var("BACKLINGS_TEST_PREFIX").unwrap_or_default();

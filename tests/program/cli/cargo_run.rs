@@ -90,17 +90,18 @@ fn json_and_the_learners_output_are_not_rewritten() {
     let project = TestProject::new(&[Exercise::answer("first")]);
     let body = r#"pub fn answer() -> u32 {
         println!("printed `backlings list`\nbacklings inspect first");
-        println!("To see the evidence for this test, run:\nbacklings inspect first --scenario peak");
-        panic!("panicked `backlings list`\n`backlings run EXERCISE --seed 7` runs it alone")
+        let var = |name| std::env::var(name).unwrap();
+        println!("{} --scenario peak", var("BACKLINGS_INSPECT_COMMAND"));
+        panic!("panicked `backlings list`\n`{} --seed 7`", var("BACKLINGS_RUN_COMMAND"))
     }"#;
     project.save("first", body);
     let text = printed(&mut cargo_run(&project, &["run", "first", "--all"]));
     for expected in [
         "printed `backlings list`",
         "panicked `backlings list`",
-        "`cargo run -- run first --seed 7 -C workspace`",
+        "`cargo run -- run first -C workspace --seed 7`",
         "  backlings inspect first\n",
-        "  cargo run -- inspect first --scenario peak -C workspace\n",
+        "  cargo run -- inspect first -C workspace --scenario peak\n",
     ] {
         assert!(text.contains(expected), "{text}");
     }

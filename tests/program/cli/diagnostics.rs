@@ -119,7 +119,7 @@ fn doctor_reports_a_missing_toolchain() {
 
 #[test]
 fn a_run_with_a_single_seed_is_not_recorded() {
-    let tests = "#[test]\nfn random() {\n    assert_eq!(std::env::var(\"SEEDED_CASE\").as_deref(), Ok(\"77\"), \"`backlings run EXERCISE --seed 5`\");\n}\n";
+    let tests = "#[test]\nfn random() {\n    assert_eq!(std::env::var(\"SEEDED_CASE\").as_deref(), Ok(\"77\"));\n}\n";
     let project = TestProject::new(&[Exercise::rust("randomized", "", "", tests)]);
     let run = |args: &[&str]| project.run(&[&["run", "randomized"], args].concat());
     let alone = run(&["--seed", "77"]);
@@ -131,13 +131,7 @@ fn a_run_with_a_single_seed_is_not_recorded() {
     );
     assert!(!project.is_done("randomized"));
     assert_eq!(run(&["--seed", "78"]).status.code(), Some(1));
-    let all = run(&[]);
-    assert_eq!(all.status.code(), Some(1));
-    assert!(
-        stdout(&all).contains("run randomized --seed 5"),
-        "{}",
-        stdout(&all)
-    );
+    assert_eq!(run(&[]).status.code(), Some(1));
 }
 
 #[test]

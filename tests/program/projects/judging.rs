@@ -57,8 +57,11 @@ fn slow_a_missing_network_is_not_the_learners_fault() {
 #[test]
 fn a_randomized_failure_names_the_stage_that_replays_it() {
     let project = TestProject::with_script_project();
-    let tests = "#[test]\nfn random() {\n    println!(\"`backlings run EXERCISE --seed 5`\");\n    \
-        panic!();\n}\n";
+    let tests = r#"#[test]
+        fn random() {
+            println!("{} --seed 5", std::env::var("BACKLINGS_RUN_COMMAND").unwrap());
+            panic!();
+        }"#;
     write(
         &project
             .course_dir()

@@ -38,14 +38,6 @@ pub const GROWS_TOO_FAST: &str = "The time grows too fast.";
 /// may just be slow.
 pub const INFINITE_LOOP: &str = "Is there an infinite loop?";
 
-/// Precedes the seed of a case that failed in `seeded`, which doesn't know the exercise's name. The
-/// judge completes the command.
-pub const SEED_COMMAND: &str = "`backlings run EXERCISE --seed ";
-
-/// The line that `prodsim` prints before an incident's `inspect` command. The judge adapts that
-/// command to how backlings was started.
-pub const SCENARIO_HEADING: &str = "To see the evidence for this test, run:\n";
-
 // Notes that don't point out a flaw
 
 /// Starts the note with which `backlings-capacity` sums up a design that passes.

@@ -72,7 +72,7 @@ pub use context::{random, unix_millis};
 pub use evidence::{
     Alert, Change, ChangeKind, Dashboard, Panel, Span, Trace, Unit, collect_evidence,
 };
-pub use incident::{Incident, OnCall, Outcome, cause};
+pub use incident::{Incident, OnCall, Outcome, cause, evidence_hint};
 pub use objective::{Objective, assert_met};
 pub use registry::Sample;
 pub use simulation::{Simulation, run};

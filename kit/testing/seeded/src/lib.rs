@@ -24,6 +24,8 @@ pub const MAX_SIZE: usize = 100;
 
 /// The environment variable that selects a single case by its seed.
 const CASE_VARIABLE: &str = "SEEDED_CASE";
+/// The environment variable with the command that runs this exercise from the learner's directory.
+const COMMAND_VARIABLE: &str = "BACKLINGS_RUN_COMMAND";
 
 /// The number of low bits of a case's seed that hold its size.
 const SIZE_BITS: u32 = 8;
@@ -203,8 +205,10 @@ pub fn cases(n: usize, mut property: impl FnMut(&mut Rng)) {
 
     for case in 0..n {
         run(seed_of(case, n), &mut property, || {
+            let command = std::env::var(COMMAND_VARIABLE);
+            let command = command.as_deref().unwrap_or("backlings run EXERCISE");
             format!(
-                "this was case {} of {n}: rerun it with `backlings run EXERCISE --seed {}`",
+                "this was case {} of {n}: rerun it with `{command} --seed {}`",
                 case + 1,
                 seed_of(case, n)
             )

@@ -9,7 +9,7 @@ use crate::context::untrusted::{self, Trust};
 use crate::prebuilt::{self, Executable};
 use crate::runner::{Expected, TestRunner};
 use crate::toolchains::rust::libtest::Format;
-use crate::{JudgeError, JudgeStep, Request, Verdict};
+use crate::{JudgeError, JudgeStep, Request, Verdict, set_env};
 
 /// Runs the tests and records the results in `verdict`. `built` is the build that produced the
 /// binary, if that contains the learner's code.
@@ -31,6 +31,12 @@ pub(crate) fn test(
     let data = built.and_then(|built| built.stage.data.as_deref());
     let is_trusted = judge.trust == Trust::Trusted;
 
+    // The kit adds a failed test's seed or scenario to these commands.
+    let command = |subcommand| judge.invocation.command(&[subcommand, &exercise.name]);
+    let mut env = binary.env.clone();
+    set_env(&mut env, "BACKLINGS_RUN_COMMAND", command("run"));
+    set_env(&mut env, "BACKLINGS_INSPECT_COMMAND", command("inspect"));
+
     let launch = Launch {
         free_startups: exercise.edits_project(),
         ..Launch::default()
@@ -50,7 +56,7 @@ pub(crate) fn test(
             binary: &binary.path,
             exercise,
             lab_variables: &lab_variables,
-            env: &binary.env,
+            env: &env,
             seed: judge.seed,
             runs_learner_tests: is_trusted,
             backtrace: false,
@@ -66,13 +72,7 @@ pub(crate) fn test(
         request.report(JudgeStep::Testing { done: 0, total: 0 });
 
         let list_expected = || required_tests(course, &tests);
-        let add_commands = |failure: &mut _| judge.invocation.add_commands(failure, exercise);
-        let on_step = &mut |mut step| {
-            if let JudgeStep::Failed(failure) = &mut step {
-                add_commands(failure);
-            }
-            request.report(step);
-        };
+        let on_step = &mut |step| request.report(step);
         let (results, expected) = tests.run(&list_expected, on_step)?;
         verdict.fill(results, &expected, &judge.plan, exercise);
 
@@ -81,7 +81,6 @@ pub(crate) fn test(
         {
             backtrace::trace(request, built, &tests, verdict)?;
         }
-        verdict.failures.iter_mut().for_each(add_commands);
         if judge.uses_prebuilt_tests {
             prebuilt::relocate(verdict, &judge.groups.kit);
         }

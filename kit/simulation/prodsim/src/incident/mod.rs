@@ -13,6 +13,7 @@ use std::rc::Rc;
 pub use cause::cause;
 pub(crate) use controls::Controls;
 pub use on_call::OnCall;
+pub use replay_hint::evidence_hint;
 #[cfg(test)]
 pub(crate) use response::Request;
 
