@@ -45,14 +45,6 @@ fn assert_written(marker: &str, writers: &[&str]) {
 }
 
 #[test]
-fn the_summary_of_a_design() {
-    assert_written(
-        markers::DESIGN_SUMMARY,
-        &["testing/backlings-capacity/src/check.rs"],
-    );
-}
-
-#[test]
 fn unfinished_code() {
     assert_written(
         markers::TODO_PREFIX,

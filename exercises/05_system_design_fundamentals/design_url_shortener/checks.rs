@@ -36,7 +36,10 @@ pub fn last_design(workload: &Workload) {
     if !check(workload, Scope::Estimates).findings.is_empty() {
         return;
     }
-    for note in report.passed.iter().chain(&report.notes) {
+    for summary in &report.passed {
+        learner_files::summary(summary);
+    }
+    for note in &report.notes {
         learner_files::note(note);
     }
 }

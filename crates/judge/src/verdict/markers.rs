@@ -38,11 +38,6 @@ pub const GROWS_TOO_FAST: &str = "The time grows too fast.";
 /// may just be slow.
 pub const INFINITE_LOOP: &str = "Is there an infinite loop?";
 
-// Notes that don't point out a flaw
-
-/// Starts the note with which `backlings-capacity` sums up a design that passes.
-pub const DESIGN_SUMMARY: &str = "The design meets every target";
-
 // What some exercises' own tests write
 
 /// Precedes the expected value in a message of one line.

@@ -7,6 +7,8 @@ pub enum RunNote {
     Remark(String),
     /// The same for a performance ticket's figures, which come with a pass too.
     Measurement(String),
+    /// The same for a description of an answer that passes.
+    Summary(String),
     /// A simulator can't run the file, so the run doesn't count.
     NotJudged,
     /// The tests only pass if their output isn't collected.

@@ -6,7 +6,7 @@ use backlings_judge::RunNote;
 
 pub fn run_note(note: &RunNote) -> String {
     let text = match note {
-        RunNote::Remark(text) | RunNote::Measurement(text) => text,
+        RunNote::Remark(text) | RunNote::Measurement(text) | RunNote::Summary(text) => text,
         RunNote::NotJudged => {
             "The simulator couldn't judge this file, so this run doesn't count as a failed attempt."
         }

@@ -39,6 +39,7 @@ pub use place::{Place, blame_key, line_at};
 pub use queries::{Queries, SCRATCH, read_queries};
 pub use sql::{Sql, Token};
 pub use table::table;
+pub use test_events::summary;
 
 /// Returns the text of one of the learner's files, without a byte order mark.
 ///

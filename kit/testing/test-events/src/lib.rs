@@ -36,7 +36,7 @@ mod wait_event;
 
 pub use facts::{Facts, Kind};
 pub use file::{VARIABLE, reports_waits};
-pub use notices::{has_noted, measurement, note, program_failed, program_killed, running};
+pub use notices::{has_noted, measurement, note, program_failed, program_killed, running, summary};
 pub use section::{LABEL_WIDTH, Section, SectionKind};
 pub use wait::{Wait, has_stalled, record_received};
 pub use wait_event::{Activity, Inspection};

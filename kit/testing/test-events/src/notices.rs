@@ -19,6 +19,11 @@ pub fn measurement(text: &str) {
     note_once(text, Some("measurement"));
 }
 
+/// Like [`note`], for a description of an answer that passes, as opposed to a flaw in it.
+pub fn summary(text: &str) {
+    note_once(text, Some("summary"));
+}
+
 fn note_once(text: &str, kind: Option<&str>) {
     let mut notes = NOTES.lock().unwrap_or_else(PoisonError::into_inner);
     if notes.insert(text.into()) {
@@ -91,6 +96,7 @@ mod tests {
         let events = [
             note_event("1 row\n| name |\n| Al   |", None),
             note_event("Measured: 4 queries.", Some("measurement")),
+            note_event("The design needs 9 machines.", Some("summary")),
             running_event("terraform plan"),
             failed_event("Prometheus stopped", "panic: no query log\n"),
             killed_event("etcd"),

@@ -8,7 +8,7 @@ use backlings_course::{
     Exercise, ExerciseKind, File, HouseRule, LabServer, Runner, escape_controls,
 };
 use backlings_diagnosis::FileNote;
-use backlings_judge::markers::{DESIGN_SUMMARY, TODO_PREFIX};
+use backlings_judge::markers::TODO_PREFIX;
 use backlings_judge::{Diagnostic, Failure, Level, RunNote, Verdict, VerdictKind};
 use backlings_ui::verdict::{file_note, run_note};
 
@@ -222,11 +222,7 @@ pub fn solution(
         return Vec::new();
     };
     let mut findings = warnings(Rule::Solution, &place, first);
-    let is_flaw = |note: &&RunNote| match note {
-        RunNote::Measurement(_) => false,
-        RunNote::Remark(text) => !text.starts_with(DESIGN_SUMMARY),
-        _ => true,
-    };
+    let is_flaw = |note: &&RunNote| !matches!(note, RunNote::Measurement(_) | RunNote::Summary(_));
     findings.extend(
         first
             .notes

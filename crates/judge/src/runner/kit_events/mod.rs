@@ -56,6 +56,7 @@ struct NoteEvent {
 #[serde(rename_all = "snake_case")]
 enum NoteKind {
     Measurement,
+    Summary,
 }
 
 /// What the kit has reported for the verdict.
@@ -138,6 +139,7 @@ impl KitEvents {
             Event::Note(NoteEvent { text, kind }) => {
                 let note = match kind {
                     Some(NoteKind::Measurement) => RunNote::Measurement(text.clone()),
+                    Some(NoteKind::Summary) => RunNote::Summary(text.clone()),
                     None => RunNote::Remark(text.clone()),
                 };
                 self.report.notes.insert(text, note);

@@ -68,9 +68,10 @@ fn the_kits_examples_are_understood() {
 
     let table = RunNote::Remark("1 row\n| name |\n| Al   |".into());
     let figures = RunNote::Measurement("Measured: 4 queries.".into());
+    let summary = RunNote::Summary("The design needs 9 machines.".into());
     assert_eq!(
         Vec::from_iter(events.report.notes.values()),
-        [&table, &figures]
+        [&table, &figures, &summary]
     );
     assert_eq!(events.take_command().as_deref(), Some("terraform plan"));
     let outage = events.check_outage().unwrap_err();
