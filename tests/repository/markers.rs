@@ -86,7 +86,7 @@ fn text_that_varies_between_runs() {
 }
 
 #[test]
-fn text_that_is_rewritten_or_ranked() {
+fn text_that_is_rewritten() {
     assert_written(markers::INFINITE_LOOP, &["testing/counted/src/counts.rs"]);
     // A deadline adds the question mark separately.
     let question = markers::INFINITE_LOOP.trim_end_matches('?');

@@ -32,13 +32,13 @@ pub const TRANSCRIPT: &str = "\n  transcript for ";
 /// and times follow.
 pub const GROWS_TOO_FAST: &str = "The time grows too fast.";
 
-// Text that backlings rewrites or ranks
+// Text that backlings rewrites
 
-/// The question that `counted` asks when code exceeds a limit. The screen replaces it if the code
-/// may just be slow.
+/// The question that `counted` asks when code exceeds a limit. The screen replaces it if the code may just be
+/// slow. The kit can't do that, because it depends on the other tests, and the hashes cover the question.
 pub const INFINITE_LOOP: &str = "Is there an infinite loop?";
 
-// What some exercises' own tests write
+// What the plain assertions of the exercises about configuration files write, without reporting any facts
 
 /// Precedes the expected value in a message of one line.
 pub const INLINE_EXPECTED: &str = "expected ";
