@@ -7,13 +7,18 @@ use sim_common::yaml::{self, Dialect, Node};
 /// key is data, such as labels.
 pub(crate) type AllowedKeys = [(&'static str, &'static str)];
 
+/// The allowed keys whose values are booleans.
+const BOOLEAN_KEYS: &str = "continue send_resolved honor_labels honor_timestamps";
+
 /// Call this before a tool sees the file. Merely loading `ec2_sd_configs`, for example, makes some
 /// versions of promtool query the cloud's metadata service.
 pub(crate) fn parse(file: &str, text: &str, allowed: &AllowedKeys) -> Result<Value, String> {
-    let document =
+    let mut document =
         yaml::parse(text, Dialect::Merging).map_err(|error| format!("{file}: {error}"))?;
     let root = Node::root(&document, text);
     check_keys(&root, "", allowed).map_err(|error| format!("{file}: {error}"))?;
+
+    convert_booleans(&mut document, "", allowed);
     Ok(document)
 }
 
@@ -44,6 +49,29 @@ fn check_keys(node: &Node, parent: &str, allowed: &AllowedKeys) -> Result<(), St
         check_keys(&child, key, allowed)?;
     }
     Ok(())
+}
+
+/// The servers accept YAML 1.1's `yes` and `no` for a boolean, but not the quoted strings that they would
+/// become in a rewritten file. Anywhere else, such as in a label, those words are strings.
+fn convert_booleans(value: &mut Value, key: &str, allowed: &AllowedKeys) {
+    match value {
+        Value::Array(items) => {
+            for item in items {
+                convert_booleans(item, key, allowed);
+            }
+        }
+        Value::Object(settings) if allowed.iter().any(|(parent, _)| *parent == key) => {
+            for (key, setting) in settings {
+                convert_booleans(setting, key, allowed);
+            }
+        }
+        Value::String(word) if yaml::among(key, BOOLEAN_KEYS) => match &*word.to_lowercase() {
+            "y" | "yes" | "on" => *value = true.into(),
+            "n" | "no" | "off" => *value = false.into(),
+            _ => {}
+        },
+        _ => {}
+    }
 }
 
 /// Returns the items of the list at `pointer`, such as `/scrape_configs`, if there is one.

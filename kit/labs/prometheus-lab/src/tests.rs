@@ -1,10 +1,14 @@
-//! The guards against accidents. These tests need none of the real tools.
+//! The parsing of files, and the guards against accidents. These tests need none of the real tools.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 
+use serde_json::json;
+
 use crate::time::Speed;
-use crate::{AlertmanagerConfig, Network, PrometheusConfig, prometheus_config};
+use crate::{
+    AlertmanagerConfig, Network, PrometheusConfig, alertmanager_config, prometheus_config,
+};
 
 /// Stands for a system of the learner's.
 struct Mock(TcpListener);
@@ -101,6 +105,25 @@ fn rule_files_stay_in_the_labs_directory() {
 fn labels_may_have_any_name() {
     let text = "scrape_configs: [{static_configs: [{labels: {proxy_url: a}}]}]";
     assert!(prometheus_config::screen(text).is_ok());
+}
+
+#[test]
+fn yes_and_no_are_only_booleans_where_a_server_expects_one() {
+    let routing = "route: {routes: [{continue: Yes, match: {continue: yes}}]}\n\
+                   receivers: [{name: no, webhook_configs: [{send_resolved: no}]}]";
+    assert_eq!(
+        alertmanager_config::screen(routing).unwrap(),
+        json!({
+            "route": {"routes": [{"continue": true, "match": {"continue": "yes"}}]},
+            "receivers": [{"name": "no", "webhook_configs": [{"send_resolved": false}]}],
+        })
+    );
+
+    let scraping = "scrape_configs: [{honor_labels: on, honor_timestamps: off}]";
+    assert_eq!(
+        prometheus_config::screen(scraping).unwrap(),
+        json!({"scrape_configs": [{"honor_labels": true, "honor_timestamps": false}]})
+    );
 }
 
 #[test]
