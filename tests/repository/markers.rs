@@ -107,6 +107,14 @@ fn comparisons_on_one_line() {
 }
 
 #[test]
+fn the_kit_reads_the_commands_that_reproduce_a_failure() {
+    assert!(code_of("testing/seeded/src/lib.rs").contains("BACKLINGS_RUN_COMMAND"));
+
+    let hint = code_of("simulation/prodsim/src/incident/replay_hint.rs");
+    assert!(hint.contains("BACKLINGS_INSPECT_COMMAND"));
+}
+
+#[test]
 fn every_marker_is_tested() {
     // The names of wrong answers come from the course, so `parts` checks their prefix.
     let tests = read("tests/repository/markers.rs") + &read("tests/repository/parts.rs");
