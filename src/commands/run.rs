@@ -14,7 +14,7 @@ use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, View, ViewOptions, Viewport};
 use backlings_ui::{Style, output, real_report};
 use backlings_workspace::interviews::Mocks;
-use backlings_workspace::judging::{self, Annotated, Recorded};
+use backlings_workspace::judging::{self, Annotated, RecordStatus};
 use backlings_workspace::{Context, answers, projects, setup};
 use serde::Serialize;
 
@@ -61,7 +61,7 @@ impl Options {
 struct Attempt {
     sources: Sources,
     annotated: Annotated,
-    recorded: Recorded,
+    status: RecordStatus,
     view_options: ViewOptions,
     /// The result of `--real`.
     real: Option<Report>,
@@ -78,7 +78,7 @@ impl Attempt {
     }
 
     fn exit(&self) -> Exit {
-        if self.recorded.is_lost {
+        if self.status == RecordStatus::Lost {
             return Exit::Environment;
         }
 
@@ -194,7 +194,7 @@ fn attempt(
     Ok(Attempt {
         sources,
         annotated,
-        recorded,
+        status: recorded.status,
         view_options,
         real,
     })
@@ -314,7 +314,7 @@ fn run_tests(request: &backlings_judge::Request<'_>, options: &Options) -> anyho
 fn print_json(attempt: &Attempt) -> anyhow::Result<()> {
     output::json(&RunJson {
         verdict: VerdictJson::new(&attempt.view(Format::Json)),
-        recorded: attempt.recorded.is_stored,
+        recorded: attempt.status == RecordStatus::Stored,
         real: attempt.real.as_ref().map(RealJson::new),
     })
 }
@@ -362,7 +362,7 @@ fn print(
     }
 
     let passed_real_check = real_report.is_none_or(|report| report.outcome == Outcome::Passed);
-    if view.verdict.passed() && passed_real_check && attempt.recorded.is_stored {
+    if view.verdict.passed() && passed_real_check && attempt.status.has_changed_progress() {
         lines.extend(backlings_report::verdict::after_pass(
             context, exercise, &style,
         ));

@@ -7,7 +7,7 @@ use std::process::{Command, Output, Stdio};
 use backlings_course::{Course, Language};
 use backlings_judge::{Sources, Verdict, VerdictKind};
 use backlings_progress::Store;
-use backlings_workspace::judging::{self, Occasion};
+use backlings_workspace::judging::{self, Occasion, RecordStatus};
 use backlings_workspace::{WorkingCopy, Workspace, setup};
 use serde_json::Value;
 use tempfile::TempDir;
@@ -208,7 +208,12 @@ impl TestProject {
             Occasion::Attempt,
             &mut store,
         );
-        assert!(!recorded.is_lost, "{:?}", recorded.warnings);
+        assert_ne!(
+            recorded.status,
+            RecordStatus::Lost,
+            "{:?}",
+            recorded.warnings
+        );
     }
 
     /// Returns a command that runs backlings in the workspace. Environment variables that would

@@ -113,6 +113,20 @@ fn giving_up_a_review_leads_back_too() {
 }
 
 #[test]
+fn the_old_answer_is_not_reported_as_recorded() {
+    let project = ahead();
+    let attempts = project.attempts();
+    project.succeed(&["review", "one"]);
+    project.solve("one");
+
+    let (code, json) = project.verdict("one");
+    assert_eq!(code, 0, "{json:#}");
+    assert_eq!(json["recorded"], false);
+    assert_eq!(project.attempts(), attempts);
+    assert_eq!(current(&project), "place");
+}
+
+#[test]
 fn the_solution_counts_during_a_review_but_not_before_it() {
     for (is_in_review, expected) in [(false, "easy"), (true, "again")] {
         let project = project();

@@ -522,7 +522,7 @@ impl EffectRunner {
         let before = self.progress().clone();
         let (copy, store) = self.editing(item);
         let recorded = judging::record(copy, verdict, &judged.sources, occasion, store);
-        let is_pass = verdict.passed() && recorded.is_stored;
+        let is_pass = verdict.passed() && recorded.status.has_changed_progress();
 
         let mut events: Vec<Event> = self.notices().collect();
         if verdict.is_provisional() {

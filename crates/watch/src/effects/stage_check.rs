@@ -195,8 +195,9 @@ impl EffectRunner {
             has_given_up = !self.checks.may_try(stage, sources);
         }
 
-        let has_passed = verdict.passed() && recorded.is_stored;
-        let has_failed = !verdict.passed() && (recorded.is_stored || has_given_up);
+        let has_passed = verdict.passed() && recorded.status.has_changed_progress();
+        let has_failed =
+            !verdict.passed() && (recorded.status.has_changed_progress() || has_given_up);
         if has_failed {
             self.checks.failure = Some(Arc::clone(&judged));
         }

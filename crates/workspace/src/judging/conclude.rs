@@ -48,7 +48,7 @@ pub fn conclude(
     let recorded = record(copy, &verdict, request.sources, Occasion::Attempt, store);
     notes.extend(recorded.note.clone());
     if verdict.passed()
-        && recorded.is_stored
+        && recorded.status.has_changed_progress()
         && let Some(audience) = audience
     {
         notes.extend(notes_after_pass(copy, store.progress(), audience));

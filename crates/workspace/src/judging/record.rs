@@ -38,13 +38,30 @@ pub enum Occasion {
     Check,
 }
 
+/// What a verdict did to the progress.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum RecordStatus {
+    /// The verdict doesn't count.
+    #[default]
+    Ignored,
+    /// It was stored as an attempt or a pass.
+    Stored,
+    /// The code is the learner's old answer, so the review ended without an attempt or a pass.
+    ReviewEnded,
+    /// The progress should have changed, but couldn't be written.
+    Lost,
+}
+
+impl RecordStatus {
+    pub fn has_changed_progress(self) -> bool {
+        matches!(self, Self::Stored | Self::ReviewEnded)
+    }
+}
+
 /// The outcome of recording a verdict.
 #[derive(Debug, Default)]
 pub struct Recorded {
-    /// Whether the result counts, and was stored.
-    pub is_stored: bool,
-    /// Whether the result should have been stored, but wasn't.
-    pub is_lost: bool,
+    pub status: RecordStatus,
     /// Why the result doesn't count, if the learner may expect it to.
     pub note: Option<Note>,
     /// What went wrong, and which of the learner's files were saved before being replaced.
@@ -92,20 +109,21 @@ pub fn record(
         }
     }
 
-    let stored = if verdict.passed() && is_old_answer(copy, sources, store) {
+    let written = if verdict.passed() && is_old_answer(copy, sources, store) {
         let exercise = exercise.name.clone();
         recorded.note = Some(Note::OldAnswer { exercise });
-        give_up_review(copy, store).map(|()| None)
+        give_up_review(copy, store).map(|()| (RecordStatus::ReviewEnded, None))
     } else {
-        store_verdict(copy, verdict, sources, occasion, store)
+        let stored = store_verdict(copy, verdict, sources, occasion, store);
+        stored.map(|warning| (RecordStatus::Stored, warning))
     };
-    match stored {
-        Ok(warning) => {
-            recorded.is_stored = true;
+    match written {
+        Ok((status, warning)) => {
+            recorded.status = status;
             recorded.warnings.extend(warning);
         }
         Err(error) => {
-            recorded.is_lost = true;
+            recorded.status = RecordStatus::Lost;
             recorded
                 .warnings
                 .push(format!("this result could not be recorded: {error}"));

@@ -12,7 +12,7 @@ use tempfile::TempDir;
 
 use super::earlier_code::earlier_code;
 use super::*;
-use crate::judging::{Occasion, record};
+use crate::judging::{Occasion, RecordStatus, record};
 use crate::projects::{ProjectCode, StartsDir};
 use crate::{WorkingCopy, Workspace};
 
@@ -62,7 +62,8 @@ impl Learner {
         let mut verdict = Verdict::empty(stage, sources.hash);
         verdict.kind = kind;
         let verdict = verdict.into();
-        assert!(record(copy, &verdict, &sources, Occasion::Attempt, &mut self.store).is_stored);
+        let recorded = record(copy, &verdict, &sources, Occasion::Attempt, &mut self.store);
+        assert_eq!(recorded.status, RecordStatus::Stored);
     }
 
     fn take(&mut self, stage: &str, part: Option<usize>) -> Vec<String> {

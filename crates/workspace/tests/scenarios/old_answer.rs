@@ -4,7 +4,7 @@ use std::fs;
 
 use backlings_judge::{Verdict, VerdictKind};
 use backlings_study::note::Note;
-use backlings_workspace::judging::{Occasion, record};
+use backlings_workspace::judging::{Occasion, RecordStatus, Recorded, record};
 use backlings_workspace::{Context, WorkingCopy, rewind};
 use test_support::hello;
 
@@ -13,7 +13,7 @@ fn save(context: &Context, code: &str) {
     backlings_base::fs_util::write(&context.workspace.root().join(path), code).unwrap();
 }
 
-fn attempt(context: &mut Context, code: &str, kind: VerdictKind) -> Option<Note> {
+fn attempt(context: &mut Context, code: &str, kind: VerdictKind) -> Recorded {
     save(context, code);
     let exercise = &context.course.exercises()[0];
     let sources = context.sources(exercise).unwrap();
@@ -28,7 +28,6 @@ fn attempt(context: &mut Context, code: &str, kind: VerdictKind) -> Option<Note>
         Occasion::Change,
         &mut context.store,
     )
-    .note
 }
 
 /// Starts a review of an answer that passed twice, and was then edited once more.
@@ -53,8 +52,9 @@ fn reviews_done(context: &Context) -> usize {
 fn any_old_answer_ends_the_review_without_counting() {
     for code in ["// first", "// tidied", "// untested"] {
         let (_dir, mut context) = in_review();
-        let note = attempt(&mut context, code, VerdictKind::Passed);
+        let Recorded { status, note, .. } = attempt(&mut context, code, VerdictKind::Passed);
 
+        assert_eq!(status, RecordStatus::ReviewEnded, "{code}");
         assert!(matches!(note, Some(Note::OldAnswer { .. })), "{code}");
         assert!(!context.store.progress().awaits_pass("hello"));
         assert_eq!(reviews_done(&context), 0);
@@ -64,7 +64,9 @@ fn any_old_answer_ends_the_review_without_counting() {
 #[test]
 fn a_new_answer_counts() {
     let (_dir, mut context) = in_review();
-    assert_eq!(attempt(&mut context, "// new", VerdictKind::Passed), None);
+    let recorded = attempt(&mut context, "// new", VerdictKind::Passed);
+    assert_eq!(recorded.status, RecordStatus::Stored);
+    assert_eq!(recorded.note, None);
     assert_eq!(reviews_done(&context), 1);
 }
 
@@ -72,6 +74,8 @@ fn a_new_answer_counts() {
 fn the_same_answer_counts_after_another_attempt() {
     let (_dir, mut context) = in_review();
     attempt(&mut context, "// fi", VerdictKind::TestsFailed);
-    assert_eq!(attempt(&mut context, "// first", VerdictKind::Passed), None);
+    let recorded = attempt(&mut context, "// first", VerdictKind::Passed);
+    assert_eq!(recorded.status, RecordStatus::Stored);
+    assert_eq!(recorded.note, None);
     assert_eq!(reviews_done(&context), 1);
 }
