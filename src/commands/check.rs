@@ -22,7 +22,7 @@ use super::shared::json::VerdictJson;
 use super::shared::open;
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::progress_bar::progress_bar;
-use super::shared::verdict_exit::verdict_exit;
+use super::shared::verdict_exit::attempt_exit;
 
 /// Options for `backlings check`.
 #[derive(Debug, clap::Args)]
@@ -111,7 +111,7 @@ fn is_usage_error(context: &Context, filters: &[String]) -> anyhow::Result<bool>
 fn exit_of(checked: &Checked) -> Exit {
     match checked {
         Checked::Unchanged(_) => Exit::Passed,
-        Checked::Judged(judged) => verdict_exit(&judged.verdict),
+        Checked::Judged(judged, recorded) => attempt_exit(&judged.verdict, recorded.status),
         Checked::Error(_) => Exit::Environment,
     }
 }
@@ -132,7 +132,7 @@ fn print_json(selection: &CheckSelection, results: &[Checked]) -> anyhow::Result
         .zip(results)
         .map(|(exercise, checked)| match checked {
             Checked::Unchanged(tests) => VerdictJson::unchanged(&exercise.name, *tests),
-            Checked::Judged(judged) => VerdictJson::new(&View {
+            Checked::Judged(judged, _) => VerdictJson::new(&View {
                 notes: &judged.notes,
                 audience: Audience::Script,
                 ..View::of(&judged.verdict)
@@ -159,6 +159,12 @@ fn print(context: &Context, selection: &CheckSelection, results: &[Checked]) -> 
     let mut lines = Vec::new();
     let mut still_done = Vec::new();
     for (exercise, checked) in selection.exercises.iter().zip(results) {
+        if let Checked::Judged(_, recorded) = checked {
+            for warning in &recorded.warnings {
+                output::note(format!("{}: {warning}", exercise.name));
+            }
+        }
+
         if let Some(failure) = describe_failure(exercise, checked) {
             let name = style.paint(Tone::Strong, &exercise.name);
             lines.push(format!("{} {name}: {failure}", style.sign(Mark::Failed)));
@@ -199,8 +205,8 @@ fn still_done_note(names: &[String]) -> Option<String> {
 fn describe_failure(exercise: &Exercise, checked: &Checked) -> Option<String> {
     match checked {
         Checked::Unchanged(_) => None,
-        Checked::Judged(judged) if judged.verdict.passed() => None,
-        Checked::Judged(judged) => match unavailable(exercise) {
+        Checked::Judged(judged, _) if judged.verdict.passed() => None,
+        Checked::Judged(judged, _) => match unavailable(exercise) {
             Some(error) => Some(format!("{}. {}", error.what, error.help)),
             None => Some(verdict::summary(&judged.verdict)),
         },

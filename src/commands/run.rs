@@ -21,7 +21,7 @@ use serde::Serialize;
 use super::shared::json::VerdictJson;
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::real_json::RealJson;
-use super::shared::verdict_exit::verdict_exit;
+use super::shared::verdict_exit::attempt_exit;
 use super::shared::{interview_help, open, script_consent};
 
 /// The signal that Ctrl-C sends.
@@ -78,12 +78,9 @@ impl Attempt {
     }
 
     fn exit(&self) -> Exit {
-        if self.status == RecordStatus::Lost {
-            return Exit::Environment;
-        }
-
+        let exit = attempt_exit(&self.annotated.verdict, self.status);
         let real_outcome = self.real.as_ref().map(|real| &real.outcome);
-        match (verdict_exit(&self.annotated.verdict), real_outcome) {
+        match (exit, real_outcome) {
             (_, Some(Outcome::Environment(_))) => Exit::Environment,
             (Exit::Passed, Some(Outcome::Failed | Outcome::Unsupported(_))) => Exit::NotPassed,
             (exit, _) => exit,

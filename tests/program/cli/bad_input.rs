@@ -258,6 +258,32 @@ fn corrupted_progress_is_recovered_and_a_newer_format_is_left_unchanged() {
 }
 
 #[test]
+fn check_reports_a_pass_that_it_cannot_store() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    let path = project.workspace().join(".backlings/progress.toml");
+    let progress = fs::read_to_string(&path).unwrap();
+    write(
+        &path,
+        &progress.replace("format_version = 2", "format_version = 99"),
+    );
+    project.solve("first");
+
+    let text = project.fail(3, &["check"]);
+    assert!(
+        text.contains("first: this result could not be recorded"),
+        "{text}"
+    );
+
+    let (code, json) = project.json(&["check"]);
+    assert_eq!(code, 3, "{json:#}");
+    assert_eq!(json["results"][0]["verdict"], "passed");
+
+    write(&path, &progress);
+    project.succeed(&["check"]);
+    assert!(project.is_done("first"));
+}
+
+#[test]
 fn a_deleted_course_is_reported() {
     let project = course();
     project.init(&[]);

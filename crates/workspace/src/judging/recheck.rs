@@ -9,13 +9,14 @@ use backlings_study::labs::SkippedLabs;
 
 use super::conclude::{Annotated, conclude};
 use super::provided_files::restore_provided_files;
+use super::record::Recorded;
 use crate::{Context, WorkingCopy, files, setup};
 
 /// The result of rechecking an exercise.
 pub enum Checked {
     /// It hasn't changed since it passed this many tests.
     Unchanged(usize),
-    Judged(Box<Annotated>),
+    Judged(Box<Annotated>, Recorded),
     /// The learner's files can't be read, or the course has an error.
     Error(anyhow::Error),
 }
@@ -117,9 +118,9 @@ pub fn recheck(
 
                 let cancel = Cancel::new();
                 let request = judge.request(course, exercise, &sources, &cancel);
-                let (annotated, _) = conclude(workspace, &request, *verdict, None, store);
+                let (annotated, recorded) = conclude(workspace, &request, *verdict, None, store);
                 disk_use::evict_old_builds(judge.cache(), &cancel);
-                Checked::Judged(Box::new(annotated))
+                Checked::Judged(Box::new(annotated), recorded)
             }
             Rechecked::Unchanged(tests) => Checked::Unchanged(tests),
             Rechecked::Unreadable(error) => {
