@@ -15,6 +15,7 @@ mod parts;
 mod pasting;
 mod plain;
 mod real_editors;
+mod recheck;
 #[cfg(target_os = "linux")]
 mod upgrade;
 

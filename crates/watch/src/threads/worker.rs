@@ -10,8 +10,8 @@ use backlings_base::sync::lock;
 use backlings_course::{Exercise, Runner};
 use backlings_diagnosis::{EarlyResult, explain_main, explain_step, relocate_failure};
 use backlings_judge::{
-    Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Request, Sources, TestPlan, Unreadable,
-    Verdict, VerdictKind, disk_use, linters, needed_servers,
+    Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Request, Sources, TestPlan, Verdict,
+    disk_use, linters, needed_servers,
 };
 use backlings_study::note::Audience;
 use backlings_ui::verdict::ViewOptions;
@@ -377,17 +377,16 @@ impl WorkerThread {
         )
         .ok()?;
 
+        // A failure takes the learner's pass away, so it requires a verdict that counts.
         Some(match checked {
             Rechecked::Unchanged(_) => (Checked::Passes, None),
-            Rechecked::Judged { verdict, key, .. } => match verdict.kind {
-                VerdictKind::Passed => (Checked::Passes, Some((key, verdict.passed.len()))),
-                VerdictKind::Environment { .. } => (Checked::Unknown, None),
-                _ => (Checked::Fails, None),
-            },
-            Rechecked::Unreadable(Unreadable::Io { .. }) | Rechecked::Broken(_) => {
+            Rechecked::Judged { verdict, key, .. } if verdict.passed() => {
+                (Checked::Passes, Some((key, verdict.passed.len())))
+            }
+            Rechecked::Judged { verdict, .. } if verdict.counts() => (Checked::Fails, None),
+            Rechecked::Judged { .. } | Rechecked::Unreadable(_) | Rechecked::Broken(_) => {
                 (Checked::Unknown, None)
             }
-            Rechecked::Unreadable(_) => (Checked::Fails, None),
         })
     }
 }
