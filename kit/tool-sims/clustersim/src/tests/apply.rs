@@ -23,6 +23,34 @@ fn validation_matches_the_api_server() {
 }
 
 #[test]
+fn a_cidr_prefix_is_no_longer_than_its_address() {
+    let apply = |block: &str| {
+        Manifests::apply(&format!(
+            "apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {{name: a}}\n\
+             spec: {{ingress: [{{from: [{{ipBlock: {{{block}}}}}]}}]}}"
+        ))
+    };
+
+    for block in [
+        "cidr: 0.0.0.0/0",
+        "cidr: 10.0.0.1/32",
+        "cidr: '2001:db8::1/128'",
+        "cidr: 10.0.0.0/8, except: [10.1.0.0/16]",
+    ] {
+        assert_eq!(apply(block).err(), None, "{block}");
+    }
+    for block in [
+        "cidr: 10.0.0.0/33",
+        "cidr: 10.0.0.0/99",
+        "cidr: '2001:db8::/129'",
+        "cidr: 10.0.0.0/8, except: [10.1.0.0/99]",
+    ] {
+        let error = apply(block).err().expect(block);
+        assert!(error.contains("must be a valid CIDR value"), "{error}");
+    }
+}
+
+#[test]
 fn common_file_formats_are_accepted() {
     let json = r#"{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}}"#;
     for text in [

@@ -1,6 +1,6 @@
 //! Validates the most common kinds that accompany a Deployment.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use super::{Checked, deployment, names};
 use crate::field::Field;
@@ -124,10 +124,16 @@ fn peer(peer: &Field) -> Checked {
         "may not specify both ipBlock and another peer",
     )?;
 
-    let cidr = block.at("cidr");
+    cidr(&block.at("cidr"))?;
+    block.at("except").items().iter().try_for_each(cidr)
+}
+
+fn cidr(cidr: &Field) -> Checked {
     let (address, length) = cidr.text().split_once('/').unwrap_or_default();
-    cidr.must(
-        address.parse::<IpAddr>().is_ok() && length.parse::<u8>().is_ok(),
-        "must be a valid CIDR value",
-    )
+    let is_valid = match (address.parse(), length.parse::<u32>()) {
+        (Ok(IpAddr::V4(_)), Ok(length)) => length <= Ipv4Addr::BITS,
+        (Ok(IpAddr::V6(_)), Ok(length)) => length <= Ipv6Addr::BITS,
+        _ => false,
+    };
+    cidr.must(is_valid, "must be a valid CIDR value")
 }
