@@ -281,16 +281,10 @@ fn run_tests(request: &backlings_judge::Request<'_>, options: &Options) -> anyho
     let line = StepLine::stderr()
         .announcing_builds(is_text)
         .announcing_steps(is_text && exercise.edits_project());
-    let verdict = request.judge.judge(
-        request.course,
-        exercise,
-        request.sources,
-        &Cancel::new(),
-        &mut |step| match explain_step(request, &step) {
-            Some(result) => line.show_finding(result),
-            None => line.show(&step),
-        },
-    );
+    let verdict = request.judge_once(&mut |step| match explain_step(request, &step) {
+        Some(result) => line.show_finding(result),
+        None => line.show(&step),
+    });
     line.clear();
     let verdict = verdict.context("the run was canceled")?;
 

@@ -35,8 +35,7 @@ impl<'a> Pipeline<'a> {
 }
 
 impl Judge {
-    /// Judges `sources` as a solution to `exercise`. Environment errors are reported in the
-    /// verdict, so this fails only if it is canceled.
+    /// Calls [`Request::judge_once`], for a caller that has no other use for the request.
     pub fn judge(
         &self,
         course: &Course,
@@ -45,16 +44,8 @@ impl Judge {
         cancel: &Cancel,
         on: &mut dyn FnMut(JudgeStep),
     ) -> Result<Verdict, Cancelled> {
-        let request = self
-            .request(course, exercise, sources, cancel)
-            .reporting(on);
-        let run = || Ok(request.judge_repeatedly(1)?.remove(0));
-
-        if self.plan.is_background() {
-            run()
-        } else {
-            self.foreground.run(run)
-        }
+        self.request(course, exercise, sources, cancel)
+            .judge_once(on)
     }
 
     /// Starts building an upcoming exercise's dependencies in the background. Returns whether they
@@ -92,7 +83,20 @@ impl Judge {
 }
 
 impl Request<'_> {
-    /// Like [`Judge::judge`], but compiles once and runs the tests `times` times. If the code
+    /// Judges the sources as a solution to the exercise, and passes each step to `on`. Environment
+    /// errors are reported in the verdict, so this fails only if it is canceled.
+    pub fn judge_once(&self, on: &mut dyn FnMut(JudgeStep)) -> Result<Verdict, Cancelled> {
+        let request = self.clone().reporting(on);
+        let run = || Ok(request.judge_repeatedly(1)?.remove(0));
+
+        if self.judge.plan.is_background() {
+            run()
+        } else {
+            self.judge.foreground.run(run)
+        }
+    }
+
+    /// Like [`Self::judge_once`], but compiles once and runs the tests `times` times. If the code
     /// doesn't build, there may be only one verdict.
     pub fn judge_repeatedly(&self, times: u32) -> Result<Vec<Verdict>, Cancelled> {
         let mut verdicts = match Pipeline::of(self.exercise) {

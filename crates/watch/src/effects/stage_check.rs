@@ -242,16 +242,14 @@ fn check(
     };
 
     let judge = shared.judge.for_run(cancel);
-    let verdict = judge
-        .judge(course, stage, &sources, cancel, &mut on_step)
-        .ok()?;
+    let request = judge.request(course, stage, &sources, cancel);
+    let verdict = request.judge_once(&mut on_step).ok()?;
 
     let tested = verdict.updated_sources.as_deref().unwrap_or(&sources);
     if has_edits(&judge, stage, [&sources, tested]) || !is_unedited(shared, stage, &sources) {
         return None;
     }
 
-    let request = judge.request(course, stage, &sources, cancel);
     let mut judged = worker::judged(&shared.workspace, &request, verdict);
     // The servers stop along with the check.
     judged

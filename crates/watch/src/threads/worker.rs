@@ -228,7 +228,7 @@ impl WorkerThread {
 
         let name = &exercise.name;
         log::info!("run {id} of {name} started");
-        let Ok(verdict) = judge.judge(course, exercise, &sources, cancel, &mut on_step) else {
+        let Ok(verdict) = request.judge_once(&mut on_step) else {
             log::info!("run {id} of {name} was canceled");
             return None;
         };
