@@ -13,7 +13,7 @@ use backlings_study::note::Audience;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, View};
 use backlings_ui::{Mark, Style, Tone, output};
-use backlings_workspace::judging::{self, CheckSelection, Checked};
+use backlings_workspace::judging::{self, CheckResult, CheckSelection};
 use backlings_workspace::{Context, planning};
 use serde::Serialize;
 
@@ -72,7 +72,7 @@ fn judge(
     context: &mut Context,
     exercises: &[Exercise],
     options: &Options,
-) -> anyhow::Result<Vec<Checked>> {
+) -> anyhow::Result<Vec<CheckResult>> {
     let format = options.format.format;
     let workers = options.jobs.map_or_else(cores, usize::from);
     let bar = progress_bar(exercises.len(), format);
@@ -108,15 +108,15 @@ fn is_usage_error(context: &Context, filters: &[String]) -> anyhow::Result<bool>
     Ok(!others.is_empty() && planning::select(context, &others)?.is_empty())
 }
 
-fn exit_of(checked: &Checked) -> Exit {
-    match checked {
-        Checked::Unchanged(_) => Exit::Passed,
-        Checked::Judged(judged, recorded) => attempt_exit(&judged.verdict, recorded.status),
-        Checked::Error(_) => Exit::Environment,
+fn exit_of(result: &CheckResult) -> Exit {
+    match result {
+        CheckResult::Unchanged(_) => Exit::Passed,
+        CheckResult::Judged(judged, recorded) => attempt_exit(&judged.verdict, recorded.status),
+        CheckResult::Error(_) => Exit::Environment,
     }
 }
 
-fn print_json(selection: &CheckSelection, results: &[Checked]) -> anyhow::Result<()> {
+fn print_json(selection: &CheckSelection, results: &[CheckResult]) -> anyhow::Result<()> {
     #[derive(Serialize)]
     struct Check<'a> {
         results: Vec<VerdictJson>,
@@ -130,14 +130,14 @@ fn print_json(selection: &CheckSelection, results: &[Checked]) -> anyhow::Result
         .exercises
         .iter()
         .zip(results)
-        .map(|(exercise, checked)| match checked {
-            Checked::Unchanged(tests) => VerdictJson::unchanged(&exercise.name, *tests),
-            Checked::Judged(judged, _) => VerdictJson::new(&View {
+        .map(|(exercise, result)| match result {
+            CheckResult::Unchanged(tests) => VerdictJson::unchanged(&exercise.name, *tests),
+            CheckResult::Judged(judged, _) => VerdictJson::new(&View {
                 notes: &judged.notes,
                 audience: Audience::Script,
                 ..View::of(&judged.verdict)
             }),
-            Checked::Error(error) => {
+            CheckResult::Error(error) => {
                 VerdictJson::environment_error(&exercise.name, error.to_string())
             }
         })
@@ -154,18 +154,22 @@ fn print_json(selection: &CheckSelection, results: &[Checked]) -> anyhow::Result
     })
 }
 
-fn print(context: &Context, selection: &CheckSelection, results: &[Checked]) -> anyhow::Result<()> {
+fn print(
+    context: &Context,
+    selection: &CheckSelection,
+    results: &[CheckResult],
+) -> anyhow::Result<()> {
     let style = Style::stdout();
     let mut lines = Vec::new();
     let mut still_done = Vec::new();
-    for (exercise, checked) in selection.exercises.iter().zip(results) {
-        if let Checked::Judged(_, recorded) = checked {
+    for (exercise, result) in selection.exercises.iter().zip(results) {
+        if let CheckResult::Judged(_, recorded) = result {
             for warning in &recorded.warnings {
                 output::note(format!("{}: {warning}", exercise.name));
             }
         }
 
-        if let Some(failure) = describe_failure(exercise, checked) {
+        if let Some(failure) = describe_failure(exercise, result) {
             let name = style.paint(Tone::Strong, &exercise.name);
             lines.push(format!("{} {name}: {failure}", style.sign(Mark::Failed)));
             if context.store.progress().is_done(&exercise.name) {
@@ -202,15 +206,15 @@ fn still_done_note(names: &[String]) -> Option<String> {
 }
 
 /// Returns `None` if the exercise passes.
-fn describe_failure(exercise: &Exercise, checked: &Checked) -> Option<String> {
-    match checked {
-        Checked::Unchanged(_) => None,
-        Checked::Judged(judged, _) if judged.verdict.passed() => None,
-        Checked::Judged(judged, _) => match unavailable(exercise) {
+fn describe_failure(exercise: &Exercise, result: &CheckResult) -> Option<String> {
+    match result {
+        CheckResult::Unchanged(_) => None,
+        CheckResult::Judged(judged, _) if judged.verdict.passed() => None,
+        CheckResult::Judged(judged, _) => match unavailable(exercise) {
             Some(error) => Some(format!("{}. {}", error.what, error.help)),
             None => Some(verdict::summary(&judged.verdict)),
         },
-        Checked::Error(error) => Some(error.to_string()),
+        CheckResult::Error(error) => Some(error.to_string()),
     }
 }
 

@@ -262,7 +262,7 @@ pub enum Event {
         total: usize,
     },
     /// The recheck finished. The results are `None` if it was canceled.
-    Checked(u64, Option<Vec<(usize, Checked)>>),
+    Checked(u64, Option<Vec<(usize, AnswerStatus)>>),
     /// The check of a waiting stage has news.
     StageCheck(CheckEvent),
     /// A text to show in the pager, and its title.
@@ -367,9 +367,9 @@ pub enum Signal {
     Continue,
 }
 
-/// The result of rechecking an exercise.
+/// Whether the answer to a completed exercise still passes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Checked {
+pub enum AnswerStatus {
     /// It still passes.
     Passes,
     /// It no longer passes.

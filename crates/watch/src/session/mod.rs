@@ -47,7 +47,7 @@ use backlings_workspace::rewind::ResetPreview;
 pub use agenda::{AgendaPanel, Practice, Purpose};
 use current::Current;
 pub use current::Details;
-pub use event::{Chapter, Checked, Effect, End, Event, Item, Judged, Kind, Reload, Signal};
+pub use event::{AnswerStatus, Chapter, Effect, End, Event, Item, Judged, Kind, Reload, Signal};
 pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use layout::Layout;

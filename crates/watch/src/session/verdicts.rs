@@ -9,7 +9,8 @@ use backlings_workspace::judging::Occasion;
 use backlings_workspace::reading::SolutionAccess;
 
 use super::{
-    AgendaPanel, Checked, Current, Effect, Judged, Notice, Overlay, Pass, Session, Source, Work,
+    AgendaPanel, AnswerStatus, Current, Effect, Judged, Notice, Overlay, Pass, Session, Source,
+    Work,
 };
 use crate::keybindings::Action;
 
@@ -340,7 +341,7 @@ impl Session {
     pub(super) fn checked(
         &mut self,
         id: u64,
-        results: Option<Vec<(usize, Checked)>>,
+        results: Option<Vec<(usize, AnswerStatus)>>,
     ) -> Vec<Effect> {
         if !matches!(self.work, Work::Checking { id: running, .. } if running == id) {
             return Vec::new();
@@ -350,8 +351,8 @@ impl Session {
             return Vec::new();
         };
 
-        let failing = items_with(&results, &Checked::Fails);
-        let unknown = items_with(&results, &Checked::Unknown);
+        let failing = items_with(&results, &AnswerStatus::Fails);
+        let unknown = items_with(&results, &AnswerStatus::Unknown);
         for &item in &failing {
             self.sequence.done.remove(&self.items[item].name);
         }
@@ -407,7 +408,7 @@ impl Session {
     }
 }
 
-fn items_with(results: &[(usize, Checked)], wanted: &Checked) -> Vec<usize> {
+fn items_with(results: &[(usize, AnswerStatus)], wanted: &AnswerStatus) -> Vec<usize> {
     results
         .iter()
         .filter(|(_, result)| result == wanted)

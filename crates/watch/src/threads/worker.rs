@@ -20,7 +20,7 @@ use backlings_workspace::{WorkingCopy, Workspace, feedback, reading};
 
 use super::background::{BackgroundTask, Shared};
 use super::message::Message;
-use crate::session::{Checked, Event, Judged};
+use crate::session::{AnswerStatus, Event, Judged};
 
 /// How often an idle thread looks whether a background build has ended.
 const BUILD_POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -320,7 +320,12 @@ impl WorkerThread {
     }
 
     /// Rechecks items on all cores, skipping those that haven't changed since they passed.
-    fn check(&self, id: u64, items: &[usize], cancel: &Cancel) -> Option<Vec<(usize, Checked)>> {
+    fn check(
+        &self,
+        id: u64,
+        items: &[usize],
+        cancel: &Cancel,
+    ) -> Option<Vec<(usize, AnswerStatus)>> {
         let mut cache = PassCache::open(&self.shared.workspace.state());
         let fingerprints = Fingerprints::new(self.shared.list.course());
         let work = |_, &item| self.check_one(item, &fingerprints, &cache, cancel);
@@ -363,7 +368,7 @@ impl WorkerThread {
         fingerprints: &Fingerprints<'_>,
         cache: &PassCache,
         cancel: &Cancel,
-    ) -> Option<(Checked, Option<(String, usize)>)> {
+    ) -> Option<(AnswerStatus, Option<(String, usize)>)> {
         let exercise = self.shared.list.exercise(item);
         let root = self.shared.workspace.root();
         let checked = backlings_judge::recheck(
@@ -379,13 +384,13 @@ impl WorkerThread {
 
         // A failure takes the learner's pass away, so it requires a verdict that counts.
         Some(match checked {
-            Rechecked::Unchanged(_) => (Checked::Passes, None),
+            Rechecked::Unchanged(_) => (AnswerStatus::Passes, None),
             Rechecked::Judged { verdict, key, .. } if verdict.passed() => {
-                (Checked::Passes, Some((key, verdict.passed.len())))
+                (AnswerStatus::Passes, Some((key, verdict.passed.len())))
             }
-            Rechecked::Judged { verdict, .. } if verdict.counts() => (Checked::Fails, None),
+            Rechecked::Judged { verdict, .. } if verdict.counts() => (AnswerStatus::Fails, None),
             Rechecked::Judged { .. } | Rechecked::Unreadable(_) | Rechecked::Broken(_) => {
-                (Checked::Unknown, None)
+                (AnswerStatus::Unknown, None)
             }
         })
     }

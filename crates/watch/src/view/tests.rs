@@ -112,8 +112,8 @@ fn the_farewell_at_60x20() {
     play.event(Event::Saved);
     play.judged(VerdictKind::Passed);
     let all = vec![
-        (0, crate::session::Checked::Passes),
-        (1, crate::session::Checked::Passes),
+        (0, crate::session::AnswerStatus::Passes),
+        (1, crate::session::AnswerStatus::Passes),
     ];
     play.event(Event::Checked(3, Some(all)));
     play.key(Key::Enter);

@@ -14,7 +14,7 @@ mod waiting;
 pub use check_selection::{CheckSelection, narrow_check};
 pub use conclude::{Annotated, annotate, conclude};
 pub use provided_files::restore_provided_files;
-pub use recheck::{Checked, recheck};
+pub use recheck::{CheckResult, recheck};
 pub use record::{Occasion, RecordStatus, Recorded, join_group, notes_after_pass, record};
 pub use test_filter::may_match_test;
 pub use waiting::stages_to_check;

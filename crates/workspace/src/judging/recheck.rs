@@ -13,7 +13,7 @@ use super::record::Recorded;
 use crate::{Context, WorkingCopy, files, setup};
 
 /// The result of rechecking an exercise.
-pub enum Checked {
+pub enum CheckResult {
     /// It hasn't changed since it passed this many tests.
     Unchanged(usize),
     Judged(Box<Annotated>, Recorded),
@@ -64,7 +64,7 @@ pub fn recheck(
     workers: usize,
     on_step: &(dyn Fn(JudgeStep) + Sync),
     on_done: &dyn Fn(&Exercise),
-) -> anyhow::Result<Vec<Checked>> {
+) -> anyhow::Result<Vec<CheckResult>> {
     let judge = context.judge()?;
     for exercise in selected {
         judge.compiler_for(&context.course, exercise)?;
@@ -76,7 +76,7 @@ pub fn recheck(
     let mut pass_cache = PassCache::open(&context.workspace.state());
     // The workers read their own copy, because `pass_cache` changes while they run.
     let earlier_passes = PassCache::open(&context.workspace.state());
-    let mut results: Vec<Option<Checked>> = selected.iter().map(|_| None).collect();
+    let mut results: Vec<Option<CheckResult>> = selected.iter().map(|_| None).collect();
 
     let workspace = &context.workspace;
     let course = &context.course;
@@ -120,13 +120,13 @@ pub fn recheck(
                 let request = judge.request(course, exercise, &sources, &cancel);
                 let (annotated, recorded) = conclude(workspace, &request, *verdict, None, store);
                 disk_use::evict_old_builds(judge.cache(), &cancel);
-                Checked::Judged(Box::new(annotated), recorded)
+                CheckResult::Judged(Box::new(annotated), recorded)
             }
-            Rechecked::Unchanged(tests) => Checked::Unchanged(tests),
+            Rechecked::Unchanged(tests) => CheckResult::Unchanged(tests),
             Rechecked::Unreadable(error) => {
-                Checked::Error(files::explain_missing(workspace, exercise, error).into())
+                CheckResult::Error(files::explain_missing(workspace, exercise, error).into())
             }
-            Rechecked::Broken(error) => Checked::Error(error.into()),
+            Rechecked::Broken(error) => CheckResult::Error(error.into()),
         });
         on_done(exercise);
     });

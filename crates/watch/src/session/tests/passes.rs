@@ -217,9 +217,9 @@ fn the_last_pass_rechecks_everything() {
         "there is no next exercise yet"
     );
     let all = vec![
-        (0, Checked::Passes),
-        (1, Checked::Passes),
-        (2, Checked::Passes),
+        (0, AnswerStatus::Passes),
+        (1, AnswerStatus::Passes),
+        (2, AnswerStatus::Passes),
     ];
     assert!(play.event(Event::Checked(3, Some(all))).is_empty());
     assert!(
@@ -239,10 +239,10 @@ fn exercises_that_fail_the_recheck_become_pending() {
     let mut play = TestSession::new(&[true, true, false, true]);
     passed(&mut play);
     let results = vec![
-        (0, Checked::Passes),
-        (1, Checked::Fails),
-        (2, Checked::Passes),
-        (3, Checked::Fails),
+        (0, AnswerStatus::Passes),
+        (1, AnswerStatus::Fails),
+        (2, AnswerStatus::Passes),
+        (3, AnswerStatus::Fails),
     ];
     assert_eq!(
         play.event(Event::Checked(3, Some(results))),
@@ -260,7 +260,7 @@ fn exercises_that_fail_the_recheck_become_pending() {
 fn exercises_that_could_not_be_checked_stay_done() {
     let mut play = TestSession::new(&[true, false]);
     passed(&mut play);
-    let results = vec![(0, Checked::Unknown), (1, Checked::Passes)];
+    let results = vec![(0, AnswerStatus::Unknown), (1, AnswerStatus::Passes)];
     assert!(play.event(Event::Checked(3, Some(results))).is_empty());
     assert!(play.notice().contains("Couldn't check a."));
     assert!(!play.session.finished);
@@ -273,7 +273,7 @@ fn a_save_supersedes_a_check() {
     play.judged(VerdictKind::TestsFailed);
     assert_eq!(brief(&play.session.check()), ["Check(2, [0])"]);
     assert_eq!(play.event(Event::Saved), ["Judge(3, 1)"]);
-    let late = Event::Checked(2, Some(vec![(0, Checked::Fails)]));
+    let late = Event::Checked(2, Some(vec![(0, AnswerStatus::Fails)]));
     assert!(play.event(late).is_empty());
     assert!(play.is_done(0));
 }
