@@ -45,7 +45,7 @@ fn a_cidr_prefix_is_no_longer_than_its_address() {
         "cidr: '2001:db8::/129'",
         "cidr: 10.0.0.0/8, except: [10.1.0.0/99]",
     ] {
-        let error = apply(block).err().expect(block);
+        let error = apply(block).expect_err(block);
         assert!(error.contains("must be a valid CIDR value"), "{error}");
     }
 }
