@@ -10,8 +10,8 @@ use backlings_base::sync::lock;
 use backlings_course::{Exercise, Runner};
 use backlings_diagnosis::{EarlyResult, explain_main, explain_step, relocate_failure};
 use backlings_judge::{
-    Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Request, Sources, TestPlan, Unreadable,
-    Verdict, VerdictKind, disk_use, linters, needed_servers,
+    Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Request, Sources, TestPlan, Verdict,
+    disk_use, linters, needed_servers,
 };
 use backlings_study::note::Audience;
 use backlings_ui::verdict::ViewOptions;
@@ -20,7 +20,7 @@ use backlings_workspace::{WorkingCopy, Workspace, feedback, reading};
 
 use super::background::{BackgroundTask, Shared};
 use super::message::Message;
-use crate::session::{Checked, Event, Judged};
+use crate::session::{AnswerStatus, Event, Judged};
 
 /// How often an idle thread looks whether a background build has ended.
 const BUILD_POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -228,7 +228,7 @@ impl WorkerThread {
 
         let name = &exercise.name;
         log::info!("run {id} of {name} started");
-        let Ok(verdict) = judge.judge(course, exercise, &sources, cancel, &mut on_step) else {
+        let Ok(verdict) = request.judge_once(&mut on_step) else {
             log::info!("run {id} of {name} was canceled");
             return None;
         };
@@ -320,7 +320,12 @@ impl WorkerThread {
     }
 
     /// Rechecks items on all cores, skipping those that haven't changed since they passed.
-    fn check(&self, id: u64, items: &[usize], cancel: &Cancel) -> Option<Vec<(usize, Checked)>> {
+    fn check(
+        &self,
+        id: u64,
+        items: &[usize],
+        cancel: &Cancel,
+    ) -> Option<Vec<(usize, AnswerStatus)>> {
         let mut cache = PassCache::open(&self.shared.workspace.state());
         let fingerprints = Fingerprints::new(self.shared.list.course());
         let work = |_, &item| self.check_one(item, &fingerprints, &cache, cancel);
@@ -363,7 +368,7 @@ impl WorkerThread {
         fingerprints: &Fingerprints<'_>,
         cache: &PassCache,
         cancel: &Cancel,
-    ) -> Option<(Checked, Option<(String, usize)>)> {
+    ) -> Option<(AnswerStatus, Option<(String, usize)>)> {
         let exercise = self.shared.list.exercise(item);
         let root = self.shared.workspace.root();
         let checked = backlings_judge::recheck(
@@ -377,17 +382,16 @@ impl WorkerThread {
         )
         .ok()?;
 
+        // A failure takes the learner's pass away, so it requires a verdict that counts.
         Some(match checked {
-            Rechecked::Unchanged(_) => (Checked::Passes, None),
-            Rechecked::Judged { verdict, key, .. } => match verdict.kind {
-                VerdictKind::Passed => (Checked::Passes, Some((key, verdict.passed.len()))),
-                VerdictKind::Environment { .. } => (Checked::Unknown, None),
-                _ => (Checked::Fails, None),
-            },
-            Rechecked::Unreadable(Unreadable::Io { .. }) | Rechecked::Broken(_) => {
-                (Checked::Unknown, None)
+            Rechecked::Unchanged(_) => (AnswerStatus::Passes, None),
+            Rechecked::Judged { verdict, key, .. } if verdict.passed() => {
+                (AnswerStatus::Passes, Some((key, verdict.passed.len())))
             }
-            Rechecked::Unreadable(_) => (Checked::Fails, None),
+            Rechecked::Judged { verdict, .. } if verdict.counts() => (AnswerStatus::Fails, None),
+            Rechecked::Judged { .. } | Rechecked::Unreadable(_) | Rechecked::Broken(_) => {
+                (AnswerStatus::Unknown, None)
+            }
         })
     }
 }
