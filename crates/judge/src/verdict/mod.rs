@@ -283,7 +283,7 @@ impl Verdict {
     }
 
     /// Returns how many tests have passed, apart from those of a project's earlier stages.
-    pub fn own_tests_passed(&self) -> usize {
+    pub fn own_pass_count(&self) -> usize {
         let is_own = |test: &&String| !self.of_project || !test.contains("::");
         self.passed.iter().filter(is_own).count()
     }

@@ -35,7 +35,7 @@ pub fn headline(view: &View<'_>, style: &Style) -> Vec<String> {
     let verdict = view.verdict;
     if verdict.is_provisional() {
         let noun = if verdict.of_ticket { "ticket" } else { "stage" };
-        return vec![own_tests_passed(noun, verdict.own_tests_passed(), style)];
+        return vec![own_tests_passed(noun, verdict.own_pass_count(), style)];
     }
 
     let usual_mark = match verdict.kind {

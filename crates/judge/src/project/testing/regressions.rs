@@ -148,7 +148,7 @@ fn run_batches<'b>(
     verdict: &Verdict,
     stop: &Cancel,
 ) -> Vec<(&'b Batch, Verdict)> {
-    let passed = verdict.own_tests_passed();
+    let passed = verdict.own_pass_count();
     let total = batches.iter().map(|batch| batch.size).sum();
     let report_progress = |done| {
         if done < total {
