@@ -160,7 +160,7 @@ fn known_mistake(
     // A ticket's regression test may have run although the fix fails, but it doesn't for a wrong answer.
     let is_about_fix = |test: &String| !test.contains(REGRESSION_TEST);
     if verdict.of_ticket && verdict.failures.iter().any(|it| is_about_fix(&it.test)) {
-        return recognize_mistake(request, &verdict.only(is_about_fix));
+        return recognize_mistake(request, &verdict.with_results_of(is_about_fix));
     }
     recognize_mistake(request, verdict)
 }

@@ -41,9 +41,9 @@ impl Explained {
         }
     }
 
-    /// Returns the explanation of a run with only some of these tests.
-    pub(crate) fn only(&self, is_kept: impl Fn(&String) -> bool) -> Self {
-        let mut explained = Self::from(self.verdict.only(&is_kept));
+    /// Returns the explanation as if only some of the tests had run.
+    pub(crate) fn with_results_of(&self, is_kept: impl Fn(&String) -> bool) -> Self {
+        let mut explained = Self::from(self.verdict.with_results_of(&is_kept));
         explained.failures.clone_from(&self.failures);
         explained.failures.retain(|failure| is_kept(&failure.test));
         explained

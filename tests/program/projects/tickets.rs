@@ -58,6 +58,41 @@ fn a_test_that_is_written_before_the_fix_runs_and_is_shown_first() {
 }
 
 #[test]
+fn a_known_wrong_fix_gets_its_hint_with_or_without_a_regression_test() {
+    if skip_without_git() {
+        return;
+    }
+    let project = course();
+    let dir = project.course_dir();
+    let tests = dir.join("exercises/01_basics/typo/tests.rs");
+    let greets = "#[test]\nfn greets() { assert!(reply(\"PROJECT\").contains(\"hello\")); }\n";
+    write(&tests, &(fs::read_to_string(&tests).unwrap() + greets));
+    let mistake = diff("main.sh", FIXED, "echo world\n");
+    write(
+        &dir.join("solutions/01_basics/typo/rust/wrong/curt.diff"),
+        &format!("why: No greeting.\nhint: Keep the greeting.\n{mistake}"),
+    );
+    let track = dir.to_str().unwrap();
+    project.succeed(&[
+        "--track",
+        track,
+        "dev",
+        "check",
+        "typo",
+        "--repeat=1",
+        "--write",
+    ]);
+    assert!(project.init(&[]).status.success());
+    project.fail(1, &["run", "typo"]);
+
+    write(&file(&project, "main.sh"), "echo world\n");
+    assert_has(&project.fail(1, &["run", "typo"]), "Keep the greeting.");
+
+    write(&file(&project, "tests/check.sh"), CHECK);
+    assert_has(&project.fail(1, &["run", "typo"]), "Keep the greeting.");
+}
+
+#[test]
 fn a_filter_that_matches_no_test_does_not_open_a_ticket() {
     let project = uncompiled_workspace();
     project.fail(2, &["run", "typo", "--test", "unknown"]);

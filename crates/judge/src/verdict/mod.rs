@@ -241,11 +241,10 @@ impl Verdict {
         self.diagnostics.clear();
     }
 
-    /// Returns the verdict of a run with only some of these tests.
+    /// Returns the verdict as if only some of the tests had run. The others are still expected.
     #[must_use]
-    pub fn only(&self, is_kept: impl Fn(&String) -> bool) -> Self {
+    pub fn with_results_of(&self, is_kept: impl Fn(&String) -> bool) -> Self {
         let mut verdict = self.clone();
-        verdict.expected.retain(&is_kept);
         verdict.passed.retain(&is_kept);
         verdict.failures.retain(|failure| is_kept(&failure.test));
         verdict
