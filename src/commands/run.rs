@@ -14,14 +14,14 @@ use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, View, ViewOptions, Viewport};
 use backlings_ui::{Style, output, real_report};
 use backlings_workspace::interviews::Mocks;
-use backlings_workspace::judging::{self, Annotated, Recorded};
+use backlings_workspace::judging::{self, Annotated, RecordStatus};
 use backlings_workspace::{Context, answers, projects, setup};
 use serde::Serialize;
 
 use super::shared::json::VerdictJson;
 use super::shared::options::{Format, FormatOption, Global};
 use super::shared::real_json::RealJson;
-use super::shared::verdict_exit::verdict_exit;
+use super::shared::verdict_exit::attempt_exit;
 use super::shared::{interview_help, open, script_consent};
 
 /// The signal that Ctrl-C sends.
@@ -61,7 +61,7 @@ impl Options {
 struct Attempt {
     sources: Sources,
     annotated: Annotated,
-    recorded: Recorded,
+    status: RecordStatus,
     view_options: ViewOptions,
     /// The result of `--real`.
     real: Option<Report>,
@@ -78,12 +78,9 @@ impl Attempt {
     }
 
     fn exit(&self) -> Exit {
-        if self.recorded.is_lost {
-            return Exit::Environment;
-        }
-
+        let exit = attempt_exit(&self.annotated.verdict, self.status);
         let real_outcome = self.real.as_ref().map(|real| &real.outcome);
-        match (verdict_exit(&self.annotated.verdict), real_outcome) {
+        match (exit, real_outcome) {
             (_, Some(Outcome::Environment(_))) => Exit::Environment,
             (Exit::Passed, Some(Outcome::Failed | Outcome::Unsupported(_))) => Exit::NotPassed,
             (exit, _) => exit,
@@ -194,7 +191,7 @@ fn attempt(
     Ok(Attempt {
         sources,
         annotated,
-        recorded,
+        status: recorded.status,
         view_options,
         real,
     })
@@ -284,16 +281,10 @@ fn run_tests(request: &backlings_judge::Request<'_>, options: &Options) -> anyho
     let line = StepLine::stderr()
         .announcing_builds(is_text)
         .announcing_steps(is_text && exercise.edits_project());
-    let verdict = request.judge.judge(
-        request.course,
-        exercise,
-        request.sources,
-        &Cancel::new(),
-        &mut |step| match explain_step(request, &step) {
-            Some(result) => line.show_finding(result),
-            None => line.show(&step),
-        },
-    );
+    let verdict = request.judge_once(&mut |step| match explain_step(request, &step) {
+        Some(result) => line.show_finding(result),
+        None => line.show(&step),
+    });
     line.clear();
     let verdict = verdict.context("the run was canceled")?;
 
@@ -314,7 +305,7 @@ fn run_tests(request: &backlings_judge::Request<'_>, options: &Options) -> anyho
 fn print_json(attempt: &Attempt) -> anyhow::Result<()> {
     output::json(&RunJson {
         verdict: VerdictJson::new(&attempt.view(Format::Json)),
-        recorded: attempt.recorded.is_stored,
+        recorded: attempt.status == RecordStatus::Stored,
         real: attempt.real.as_ref().map(RealJson::new),
     })
 }
@@ -362,7 +353,7 @@ fn print(
     }
 
     let passed_real_check = real_report.is_none_or(|report| report.outcome == Outcome::Passed);
-    if view.verdict.passed() && passed_real_check && attempt.recorded.is_stored {
+    if view.verdict.passed() && passed_real_check && attempt.status.has_changed_progress() {
         lines.extend(backlings_report::verdict::after_pass(
             context, exercise, &style,
         ));

@@ -45,14 +45,6 @@ fn assert_written(marker: &str, writers: &[&str]) {
 }
 
 #[test]
-fn the_summary_of_a_design() {
-    assert_written(
-        markers::DESIGN_SUMMARY,
-        &["testing/backlings-capacity/src/check.rs"],
-    );
-}
-
-#[test]
 fn unfinished_code() {
     assert_written(
         markers::TODO_PREFIX,
@@ -94,21 +86,11 @@ fn text_that_varies_between_runs() {
 }
 
 #[test]
-fn text_that_is_rewritten_or_ranked() {
+fn text_that_is_rewritten() {
     assert_written(markers::INFINITE_LOOP, &["testing/counted/src/counts.rs"]);
     // A deadline adds the question mark separately.
     let question = markers::INFINITE_LOOP.trim_end_matches('?');
     assert_written(question, &["testing/counted/src/deadline.rs"]);
-
-    assert_written(
-        markers::SIMULATOR_LIMITATION,
-        &["tool-sims/sim-common/src/limitation.rs"],
-    );
-    assert_written(markers::SEED_COMMAND, &["testing/seeded/src/lib.rs"]);
-    assert_written(
-        markers::SCENARIO_HEADING,
-        &["simulation/prodsim/src/incident/replay_hint.rs"],
-    );
 }
 
 #[test]
@@ -122,6 +104,14 @@ fn comparisons_on_one_line() {
         &comparison,
         &["tool-sims/clustersim/src/cluster/autoscaler.rs"],
     );
+}
+
+#[test]
+fn the_kit_reads_the_commands_that_reproduce_a_failure() {
+    assert!(code_of("testing/seeded/src/lib.rs").contains("BACKLINGS_RUN_COMMAND"));
+
+    let hint = code_of("simulation/prodsim/src/incident/replay_hint.rs");
+    assert!(hint.contains("BACKLINGS_INSPECT_COMMAND"));
 }
 
 #[test]

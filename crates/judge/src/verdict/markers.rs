@@ -32,30 +32,13 @@ pub const TRANSCRIPT: &str = "\n  transcript for ";
 /// and times follow.
 pub const GROWS_TOO_FAST: &str = "The time grows too fast.";
 
-// Text that backlings rewrites or ranks
+// Text that backlings rewrites
 
-/// The question that `counted` asks when code exceeds a limit. The screen replaces it if the code
-/// may just be slow.
+/// The question that `counted` asks when code exceeds a limit. The screen replaces it if the code may just be
+/// slow. The kit can't do that, because it depends on the other tests, and the hashes cover the question.
 pub const INFINITE_LOOP: &str = "Is there an infinite loop?";
 
-/// Appears in `sim-common`'s message when a simulator can't run a file that may be valid. The screen prefers
-/// that advice to the simulated result.
-pub const SIMULATOR_LIMITATION: &str = "This is a limitation of the simulator";
-
-/// Precedes the seed of a case that failed in `seeded`, which doesn't know the exercise's name. The
-/// judge completes the command.
-pub const SEED_COMMAND: &str = "`backlings run EXERCISE --seed ";
-
-/// The line that `prodsim` prints before an incident's `inspect` command. The judge adapts that
-/// command to how backlings was started.
-pub const SCENARIO_HEADING: &str = "To see the evidence for this test, run:\n";
-
-// Notes that don't point out a flaw
-
-/// Starts the note with which `backlings-capacity` sums up a design that passes.
-pub const DESIGN_SUMMARY: &str = "The design meets every target";
-
-// What some exercises' own tests write
+// What the plain assertions of the exercises about configuration files write, without reporting any facts
 
 /// Precedes the expected value in a message of one line.
 pub const INLINE_EXPECTED: &str = "expected ";

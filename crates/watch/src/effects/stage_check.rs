@@ -195,8 +195,9 @@ impl EffectRunner {
             has_given_up = !self.checks.may_try(stage, sources);
         }
 
-        let has_passed = verdict.passed() && recorded.is_stored;
-        let has_failed = !verdict.passed() && (recorded.is_stored || has_given_up);
+        let has_passed = verdict.passed() && recorded.status.has_changed_progress();
+        let has_failed =
+            !verdict.passed() && (recorded.status.has_changed_progress() || has_given_up);
         if has_failed {
             self.checks.failure = Some(Arc::clone(&judged));
         }
@@ -241,16 +242,14 @@ fn check(
     };
 
     let judge = shared.judge.for_run(cancel);
-    let verdict = judge
-        .judge(course, stage, &sources, cancel, &mut on_step)
-        .ok()?;
+    let request = judge.request(course, stage, &sources, cancel);
+    let verdict = request.judge_once(&mut on_step).ok()?;
 
     let tested = verdict.updated_sources.as_deref().unwrap_or(&sources);
     if has_edits(&judge, stage, [&sources, tested]) || !is_unedited(shared, stage, &sources) {
         return None;
     }
 
-    let request = judge.request(course, stage, &sources, cancel);
     let mut judged = worker::judged(&shared.workspace, &request, verdict);
     // The servers stop along with the check.
     judged
