@@ -225,7 +225,7 @@ class SharedCode(unittest.TestCase):
 class KitCrates(unittest.TestCase):
     def test_a_changed_crate_is_checked_with_its_dependents(self):
         plan = choose(["kit/tool-sims/shellsim/src/lib.rs"])
-        crates = ["kit/tool-sims/dockersim", "kit/tool-sims/cisim", "kit/tool-sims/shellsim"]
+        crates = ["kit/tool-sims/cisim", "kit/tool-sims/dockersim", "kit/tool-sims/shellsim"]
         self.assertIn(registry_kit_command(crates), commands_of(plan))
 
     def test_no_limit_leaves_out_a_changed_crate(self):
