@@ -86,7 +86,7 @@ jobs:
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the quick suite
         run: cargo test --locked --no-fail-fast
-      - name: Run the extended suite
+      - name: Run the full suite
         if: ${{ !cancelled() }}
         run: cargo test --locked --no-fail-fast --test program --test repository --test supervise
       - name: Solve an exercise and a project stage
@@ -126,7 +126,7 @@ jobs:
       - name: Run the quick suite
         if: ${{ !cancelled() }}
         run: cargo test --locked --no-fail-fast
-      - name: Run the extended suite
+      - name: Run the full suite
         if: ${{ !cancelled() }}
         run: cargo test --locked --no-fail-fast --test program --test repository --test supervise
       - name: Solve an exercise and a project stage
@@ -136,7 +136,7 @@ jobs:
         if: ${{ !cancelled() }}
         run: |
           status=0
-          for tests in deep_advice deep_python deep_go_settings deep_projects_pass deep_from_scratch slow_go; do
+          for tests in deep_advice deep_python deep_go_settings deep_projects_pass deep_from_scratch; do
             tools/ci/ignored-tests "$tests" program || status=1
           done
           exit $status

@@ -5,7 +5,7 @@
 #![allow(clippy::unwrap_used, reason = "tests may panic")]
 
 mod commands;
-mod extended_suite;
+mod full_suite;
 mod kinds;
 mod reset;
 #[allow(

@@ -1,4 +1,4 @@
-//! The extended suite's end-to-end tests, which run the real backlings binary in temporary
+//! The full suite's end-to-end tests, which run the real backlings binary in temporary
 //! workspaces. `cargo test` leaves them out; run them with `cargo test --test program`.
 //!
 //! They share one test binary because cargo runs test binaries one at a time, which would leave cores idle.

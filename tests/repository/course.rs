@@ -13,8 +13,7 @@ const FIXED_SET: [&str; 5] = [
 ];
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_texts_follow_the_rules_and_records_match_their_exercises() {
+fn texts_follow_the_rules_and_records_match_their_exercises() {
     let checked = run(
         env!("CARGO_BIN_EXE_backlings"),
         &["dev", "check", "--records"],
@@ -26,8 +25,7 @@ fn slow_texts_follow_the_rules_and_records_match_their_exercises() {
 
 /// Judges each exercise's stub and solution, and a sample of its wrong answers.
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_fixed_set_of_exercises_is_judged_as_recorded() {
+fn a_fixed_set_of_exercises_is_judged_as_recorded() {
     let command = [
         "dev",
         "check",
@@ -51,8 +49,7 @@ fn slow_a_fixed_set_of_exercises_is_judged_as_recorded() {
 /// of it.
 #[cfg(unix)]
 #[test]
-#[ignore = "slow tier"]
-fn slow_watch_mode_advances_through_a_roadmap_with_the_reference_solutions() {
+fn watch_mode_advances_through_a_roadmap_with_the_reference_solutions() {
     let walked = run(
         env!("CARGO_BIN_EXE_backlings"),
         &[

@@ -4,7 +4,7 @@
 use super::{root, run};
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_cross_clippy_accepts_macos_and_windows_on_the_oldest_rust() {
     let script = root().join("tools/cross/with-rust.sh");
     let clippy = [
@@ -25,7 +25,7 @@ fn deep_cross_clippy_accepts_macos_and_windows_on_the_oldest_rust() {
 /// These kit crates have platform-specific code. They aren't members of the workspace, so clippy
 /// doesn't see them.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_cross_check_accepts_the_kit_for_macos_and_windows() {
     let script = root().join("tools/cross/with-rust.sh");
     let check = [

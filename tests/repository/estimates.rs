@@ -13,8 +13,7 @@ const MINUTES_PER_RULE: usize = 2;
 const MINUTES_PER_SMALL_RULE: usize = 1;
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_no_estimate_is_below_the_rule() {
+fn no_estimate_is_below_the_rule() {
     let course = backlings::official::course().unwrap();
     let mut too_low = Vec::new();
     for exercise in course.exercises() {

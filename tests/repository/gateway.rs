@@ -81,7 +81,7 @@ const TESTS: [(&str, &[&str]); 5] = [
 ];
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_gateway_matches_nginx() {
     let prefix = root().join("target/tmp/nginx");
     let nginx = prefix.join("sbin/nginx");

@@ -54,7 +54,7 @@ fn selected_crates() -> BTreeSet<String> {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
     let toolchain = Toolchain::find(root()).unwrap();
     let crates = selected_crates();
@@ -82,7 +82,7 @@ fn deep_registry_kit_crates_pass_their_tests_and_clippy() {
 
 /// The book's crate has a lock file of its own, so it isn't part of `kit/groups`.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_book_crate_passes_its_tests_and_clippy() {
     let options = [
         "--locked",

@@ -1,7 +1,7 @@
 //! Tests of the repository as a whole: the official course, the kit and the package.
 //!
-//! They are part of the extended suite. Run them with `cargo test --test repository`.
-//! Tests whose names start with `slow_` or `deep_` belong to those tiers; see CONTRIBUTING.md.
+//! They are part of the full suite. Run them with `cargo test --test repository`.
+//! Those whose names start with `deep_` belong to the deep suite; see CONTRIBUTING.md.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 

@@ -16,8 +16,7 @@ fn package(more: &[&str]) -> Output {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_the_packages_contain_every_course_file_once() {
+fn the_packages_contain_every_course_file_once() {
     let list = |name| String::from_utf8(package(&["--list", "--package", name]).stdout).unwrap();
     let listed = (list("backlings") + &list("backlings-exercises")).replace('\\', "/");
     let mut missing = course_files();
@@ -79,8 +78,7 @@ fn the_kits_lock_files_have_the_published_crates_of_this_release() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
+fn every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
     /// crates.io allows 10 MiB, so this fails while there is still time to split a package.
     const MAX_PACKAGE_BYTES: u64 = 7 << 20;
 
@@ -110,7 +108,7 @@ fn slow_every_crate_is_packaged_with_a_readme_and_within_the_size_limit() {
 
 #[cfg(target_os = "linux")]
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_packages_install_on_their_own_and_judge_an_exercise_and_a_stage() {
     succeed(Command::new(root().join("tools/ci/install")).args(["package", "--debug"]));
 }

@@ -15,7 +15,7 @@ const STAGES: [&str; 3] = ["respd_protocol", "respd_strings", "respd_expiry"];
 const SCRIPT: &str = r#"exec "$1" --bind "${HOST:-127.0.0.1}" --port "$PORT" --dir "${DATA_DIR:-.}" --save '' --hz 500"#;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_respd_matches_redis() {
     let redis = match find_server(LabServer::Redis) {
         Ok(program) => program.path,

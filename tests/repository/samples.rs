@@ -3,7 +3,7 @@
 use crate::run;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_samples_in_the_chapters_compile() {
     let script = "tools/checks/samples.py";
     run("python3", &[script, "python", "go", "rust"]);

@@ -9,7 +9,7 @@ use super::skip::skip;
 use super::{kit, root, succeed};
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_sql_matches_postgres() {
     if let Err(reason) = find_server(LabServer::Postgres) {
         return skip("deep_sql_matches_postgres", reason);

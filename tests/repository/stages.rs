@@ -103,7 +103,7 @@ fn the_variant_of_raftkv_applies_to_the_go_reference() {
 /// Runs a stage's tests and its regression tests on the reference in any language, whereas
 /// `dev check` only tests a project's default reference.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_references_pass() {
     let course = Course::from_dir(root()).unwrap();
     let references = env::var(REFERENCES).unwrap_or_else(|_| DEFAULT_REFERENCES.into());
@@ -129,19 +129,19 @@ fn parse_reference<'a>(course: &'a Course, text: &str) -> Option<(&'a Exercise, 
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_first_conduit_stage_of_junior_passes() {
     assert_solution_passes("conduit_health");
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_first_conduit_stage_of_mid_passes() {
     assert_solution_passes("conduit_postgres");
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_first_conduit_stage_of_senior_passes() {
     assert_solution_passes("conduit_payments");
 }
@@ -149,7 +149,7 @@ fn deep_first_conduit_stage_of_senior_passes() {
 /// The short form of `deep_server_stages`: the first stage on PostgreSQL, the first on Redis, and a
 /// late one, which runs the code of the stages in between.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_flask_sample_passes_on_real_servers() {
     let course = Course::from_dir(root()).unwrap();
     for name in ["conduit_postgres", "conduit_cache", "conduit_tracing"] {
@@ -161,14 +161,14 @@ fn deep_flask_sample_passes_on_real_servers() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_variant_of_httpd_passes() {
     assert_variant_passes("httpd_bodies");
 }
 
 /// The last stage's regression tests are those of the other five.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_variant_of_raftkv_passes() {
     let course = Course::from_dir(root()).unwrap();
     let stage = course.exercise("raftkv_snapshots").unwrap();
@@ -177,13 +177,13 @@ fn deep_variant_of_raftkv_passes() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_variant_of_conduit_limits_passes() {
     assert_variant_passes("conduit_limits");
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_variant_of_conduit_game_day_passes() {
     assert_variant_passes("conduit_game_day");
 }

@@ -1,6 +1,6 @@
 //! Tests process supervision with real processes, using the backlings binary as the reaper.
 //!
-//! This is part of the extended suite. Run it with `cargo test --test supervise`.
+//! This is part of the full suite. Run it with `cargo test --test supervise`.
 
 #![expect(clippy::unwrap_used, reason = "a test may panic")]
 

@@ -85,8 +85,7 @@ fn run_with_cpu_limit(mut job: Job, limit: Duration) -> Termination {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_busy_loop_hits_the_cpu_limit_even_on_a_loaded_machine() {
+fn a_busy_loop_hits_the_cpu_limit_even_on_a_loaded_machine() {
     let limit = Duration::from_secs(1);
     let busy = "for i in 1 2 3 4; do while :; do :; done & done; echo up; wait";
     let cancel = Cancel::new();

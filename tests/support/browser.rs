@@ -1,4 +1,4 @@
-//! Renders pages in headless Chromium, for the deep tier.
+//! Renders pages in headless Chromium, for the deep suite.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,7 +10,7 @@ use super::stdout;
 pub fn browser() -> PathBuf {
     let names = ["chromium", "chromium-browser", "google-chrome"];
     let found = names.iter().find_map(|name| which::which(name).ok());
-    found.expect("the deep tier needs Chromium or Chrome on the PATH")
+    found.expect("the deep suite needs Chromium or Chrome on the PATH")
 }
 
 /// Renders a file and returns the JSON that its script stored in `data-results`.

@@ -1,4 +1,4 @@
-//! Installs the real servers and tools that the deep tier uses.
+//! Installs the real servers and tools that the deep suite uses.
 
 use std::fs;
 use std::path::{Path, PathBuf};

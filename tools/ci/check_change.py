@@ -22,7 +22,6 @@ from course import ROOT
 from deep_tests import PROGRAMS
 from ownership import find_candidates
 from plan import FALLBACK_LIMITS, LIMITS, Depth, ExerciseCheck, Plan, make_plan
-from unaffected import summarize, unaffected_steps
 
 DEPTH_LABELS = {Depth.SOLUTION: "(solution)", Depth.SAMPLE: "(sample)", Depth.ALL_ANSWERS: ""}
 
@@ -32,7 +31,7 @@ def choose(paths: list[str], is_complete: bool = True) -> Plan:
     return make_plan(find_candidates(paths, is_complete), limits)
 
 
-def describe(plan: Plan, unaffected: list[str]) -> str:
+def describe(plan: Plan) -> str:
     def label(check: ExerciseCheck) -> str:
         return f"{check}{DEPTH_LABELS[check.depth]}"
 
@@ -43,7 +42,6 @@ def describe(plan: Plan, unaffected: list[str]) -> str:
         "Deep tests": [test.prefix for test in plan.deep_tests],
         "Kit crates": [crate.rpartition("/")[2] for crate in plan.kit_crates],
         "Left out": plan.left_out,
-        "Skipped as unaffected": summarize(unaffected),
     }
     lines = [f"{title}: {' '.join(names) or 'none'}" for title, names in rows.items()]
     wrapper = textwrap.TextWrapper(width=100, subsequent_indent="    ", break_on_hyphens=False)
@@ -87,7 +85,6 @@ def main() -> int:
         help="only run the chosen deep checks whose names contain TEXT",
     )
     parser.add_argument("--print-base", action="store_true", help=argparse.SUPPRESS)
-    parser.add_argument("--print-unaffected", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
 
     change = find_change(ROOT, options.base)
@@ -95,15 +92,10 @@ def main() -> int:
         print(change.base)
         return 0
 
-    unaffected = unaffected_steps(change)
-    if options.print_unaffected:
-        print("\n".join(unaffected))
-        return 0
-
     if not change.is_complete:
         print("The base is unknown, so the deep checks cover the last commit and a fixed sample.")
     plan = choose(change.paths, change.is_complete)
-    print(describe(plan, unaffected), flush=True)
+    print(describe(plan), flush=True)
 
     plan = narrow(plan, options.only)
     commands = commands_of(plan)

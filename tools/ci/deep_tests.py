@@ -1,4 +1,4 @@
-"""Lists the tests of the deep tier, and the paths that each one covers.
+"""Lists the tests of the deep suite, and the paths that each one covers.
 
 Patterns match whole paths, and `*` also matches a slash.
 """

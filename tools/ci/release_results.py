@@ -14,7 +14,9 @@ from pathlib import Path
 from changes import git
 from ownership import matches
 from release_steps import Step
-from unaffected import MANUAL
+
+# No build embeds these files.
+MANUAL = ("docs/*", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "README.md")
 
 
 class TreeChangedError(Exception):

@@ -256,7 +256,7 @@ class Limits(unittest.TestCase):
 
         named = {name.split(":")[0] for name in names(checks) + prefixes(plan) + plan.left_out}
         self.assertEqual(named, {*course.exercises(), *(test.prefix for test in DEEP_TESTS)})
-        self.assertIn(plan.left_out[-1], describe(plan, []))
+        self.assertIn(plan.left_out[-1], describe(plan))
 
     def test_direct_owners_come_before_samples_of_shared_code(self):
         plan = choose(

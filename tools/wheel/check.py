@@ -2,7 +2,7 @@
 
 A wrong answer must get the same verdict from the wheel as from a cargo build, which compiles the
 tests in the same workspace. The solution must then pass. Run build.py and `cargo build` first, and
-set BACKLINGS_SERVER_PATH as for the deep tier.
+set BACKLINGS_SERVER_PATH as for the deep suite.
 """
 
 import argparse

@@ -31,8 +31,7 @@ fn dev_check(project: &TestProject) -> Output {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_new_course_works_and_can_opt_in_to_house_rules() {
+fn a_new_course_works_and_can_opt_in_to_house_rules() {
     let project = TestProject::course(&[]);
     let new = || project.run(&["dev", "new", "--course", "track"]);
     assert_output(new(), 2, &["not empty"]);
@@ -151,8 +150,7 @@ fn dependencies_features_and_data_work_as_in_cargo() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_crate_that_the_course_no_longer_needs_is_removed_from_the_workspace() {
+fn a_crate_that_the_course_no_longer_needs_is_removed_from_the_workspace() {
     let project = course_with_dependencies();
     assert_output(dev_check(&project), 0, &["no problems found"]);
     assert_output(project.init(&[]), 0, &[]);
@@ -207,8 +205,7 @@ fn a_broken_exercise_does_not_affect_the_others() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_exercise_without_tests_does_not_affect_the_others() {
+fn an_exercise_without_tests_does_not_affect_the_others() {
     assert_others_work_without("tests.rs");
 }
 
@@ -336,8 +333,7 @@ fn a_roadmap_includes_its_beside_sections() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_sampled_check_builds_the_kit_once_for_both_the_judge_and_cargo() {
+fn a_sampled_check_builds_the_kit_once_for_both_the_judge_and_cargo() {
     let tests = "#[test] fn it_is_one() { assert_eq!(super::answer(), 1); }";
     let answer = |body| format!("pub fn answer() -> u8 {{ {body} }}");
     let exercise = Exercise::rust("first", &answer("0"), &answer("one::ONE"), tests);
@@ -364,8 +360,7 @@ fn slow_a_sampled_check_builds_the_kit_once_for_both_the_judge_and_cargo() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_kit_module_can_be_moved_between_checks() {
+fn a_kit_module_can_be_moved_between_checks() {
     let tests = "#[test] fn it_is_one() { assert_eq!(super::answer(), 1); }";
     let answer = |body| format!("pub fn answer() -> u8 {{ {body} }}");
     let exercise = Exercise::rust("first", &answer("0"), &answer("one::value::ONE"), tests);

@@ -8,8 +8,7 @@ use crate::projects::fixture::{MANIFEST, diff};
 use crate::support::{Exercise, TestProject, assert_has, stderr, stdout, write};
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_every_benchmark_produces_a_value() {
+fn every_benchmark_produces_a_value() {
     let binary = Path::new(env!("CARGO_BIN_EXE_backlings"));
     let plan = Plan {
         samples: 1,
@@ -46,8 +45,7 @@ fn slow_every_benchmark_produces_a_value() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_sample_compares_two_binaries_and_keeps_their_caches() {
+fn a_sample_compares_two_binaries_and_keeps_their_caches() {
     let mut exercise = Exercise::answer("first").with_toml("files = [\"first.rs\", \"part.rs\"]\n");
     exercise
         .files
@@ -91,8 +89,7 @@ fn slow_a_sample_compares_two_binaries_and_keeps_their_caches() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_project_benchmark_ignores_the_toolchain_file_of_a_dependency() {
+fn a_project_benchmark_ignores_the_toolchain_file_of_a_dependency() {
     let project = TestProject::course(&[]);
     project.write_project_course();
     let pinned = project.path().join("pinned");
@@ -124,8 +121,7 @@ fn slow_a_project_benchmark_ignores_the_toolchain_file_of_a_dependency() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_project_benchmark_handles_a_part_that_passes_without_the_service() {
+fn a_project_benchmark_handles_a_part_that_passes_without_the_service() {
     let test = r#"
 #[test]
 fn has_a_manifest() {
@@ -138,8 +134,7 @@ fn has_a_manifest() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_project_benchmark_waits_for_the_verdict_after_a_part_has_passed() {
+fn a_project_benchmark_waits_for_the_verdict_after_a_part_has_passed() {
     // Watch mode only records the first part's pass by itself if the second part is still running.
     let test = r#"
 #[test]
@@ -157,8 +152,7 @@ fn waits_until_the_first_part_is_recorded() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_project_benchmark_reports_each_of_the_chosen_stages() {
+fn a_project_benchmark_reports_each_of_the_chosen_stages() {
     let project = TestProject::course(&[]);
     project.write_project_course();
 
@@ -205,8 +199,7 @@ fn benchmark_stage_in_two_parts(test: &str, first_part: &str) -> String {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_whole_run_is_compared_with_another_binary() {
+fn a_whole_run_is_compared_with_another_binary() {
     let project = TestProject::course(&[]);
     project.write_project_course();
 
@@ -222,8 +215,7 @@ fn slow_a_whole_run_is_compared_with_another_binary() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_commands_are_timed_with_and_without_a_history() {
+fn commands_are_timed_with_and_without_a_history() {
     // The official course begins with the warm-up, which a new workspace doesn't have.
     let project = TestProject::course(&[]);
 

@@ -155,8 +155,7 @@ fn the_commands_that_reproduce_a_stages_failure_work_from_the_learners_directory
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_cargo_run_in_the_workspace_starts_the_clone_around_it() {
+fn cargo_run_in_the_workspace_starts_the_clone_around_it() {
     let project = TestProject::new(&[Exercise::answer("first")]);
     let manifest = "[package]\nname = \"backlings\"\nedition = \"2024\"\n[workspace]\n";
     write(&project.path().join("Cargo.toml"), manifest);

@@ -121,8 +121,7 @@ fn arbitrary_file(rng: &mut Rng) -> Option<Vec<u8>> {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_truncating_the_progress_file_at_any_byte_loses_nothing() {
+fn truncating_the_progress_file_at_any_byte_loses_nothing() {
     let [progress, backup, history] = &*SAMPLE;
     for len in 0..progress.len() {
         let cut = &progress[..len];

@@ -205,8 +205,7 @@ fn temp_files(dir: &Path) -> Vec<PathBuf> {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_killed_processes_lose_nothing() {
+fn killed_processes_lose_nothing() {
     let workspace = tempfile::Builder::new().prefix("kill").tempdir().unwrap();
     let workspace = workspace.path();
     let mut random = Random::new(6);

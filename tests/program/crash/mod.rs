@@ -109,8 +109,7 @@ impl Checker {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_crash_at_any_operation_loses_nothing() {
+fn a_crash_at_any_operation_loses_nothing() {
     let operations = operations();
     assert!(operations.len() > 300, "{} operations", operations.len());
     let mut checker = Checker::default();
@@ -128,8 +127,7 @@ fn slow_a_crash_at_any_operation_loses_nothing() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_io_error_at_any_operation_loses_nothing() {
+fn an_io_error_at_any_operation_loses_nothing() {
     let mut checker = Checker::default();
     for at in 0..operations().len() {
         let mut learner = Learner::new();
@@ -148,8 +146,7 @@ fn slow_an_io_error_at_any_operation_loses_nothing() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_full_disk_is_reported_and_preserves_the_old_state() {
+fn a_full_disk_is_reported_and_preserves_the_old_state() {
     let operations = operations();
     let mut checker = Checker::default();
     for (from, &operation) in operations.iter().enumerate() {
@@ -237,8 +234,7 @@ fn repeated_random_crashes_lose_nothing() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_repeated_random_crashes_lose_nothing_with_more_seeds() {
+fn repeated_random_crashes_lose_nothing_with_more_seeds() {
     crash_repeatedly(40..400);
 }
 

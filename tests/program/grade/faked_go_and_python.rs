@@ -50,8 +50,7 @@ fn assert_verdicts(exercise: &str, language: &str, file: &str) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_python_submissions_cannot_patch_the_harness() {
+fn python_submissions_cannot_patch_the_harness() {
     if let Err(error) = backlings_judge::Python::find(Path::new(".")) {
         return crate::support::skip("a Python test", error.what);
     }
@@ -64,8 +63,7 @@ fn slow_python_submissions_cannot_patch_the_harness() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_submissions_cannot_imitate_the_harness() {
+fn go_submissions_cannot_imitate_the_harness() {
     if let Err(error) = backlings_judge::GoToolchain::find(Path::new(".")) {
         return crate::support::skip("a Go test", error.what);
     }

@@ -266,8 +266,7 @@ fn the_log_has_each_process_and_its_result_but_no_environment() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_failing_reference_solution_is_an_environment_error() {
+fn a_failing_reference_solution_is_an_environment_error() {
     let class = Class::new();
     class.submit("a", "42");
     class.expect(0, &[("a", "passed", "")]);

@@ -15,7 +15,7 @@ use crate::support::{stderr, stdout, write};
 
 /// Linux systems without Landlock or namespaces skip most of these tests.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_kernel_supports_the_sandbox() {
     assert_eq!(missing_protections(), []);
 }

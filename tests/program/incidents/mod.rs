@@ -22,8 +22,7 @@ fn assert_fails(output: &Output, code: i32, expected: &str) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_dev_check_applies_the_rules_for_incidents() {
+fn dev_check_applies_the_rules_for_incidents() {
     let project = course();
     let check = |args: &[&str]| {
         let output = author(
@@ -163,7 +162,7 @@ fn watch_mode_shows_the_failures_and_a_live_dashboard() {
 
 /// `dev check` doesn't collect evidence, so this is what checks the official dashboards.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_incidents_alert_until_they_are_fixed() {
     let project = TestProject::course(&[]);
     let init = project.run(&["init", "workspace", "--no-git"]);

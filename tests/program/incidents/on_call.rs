@@ -56,8 +56,7 @@ fn mitigate_correctly(project: &TestProject) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_dev_check_verifies_every_cause() {
+fn dev_check_verifies_every_cause() {
     let project = course_with_causes();
     let check = |args: &[&str]| {
         let output = author(&project, &[&["check", "-j1", NAME], args].concat());

@@ -57,7 +57,7 @@ fn write_course(dir: &Path, incidents: &[&str]) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_incidents_are_handed_over_without_a_compiler() {
     let course = backlings::official::course().unwrap();
     let incidents = Vec::from_iter(course.exercises().iter().filter(|it| it.is_incident()));

@@ -88,7 +88,7 @@ fn require_nightly() {
         .output();
     assert!(
         version.is_ok_and(|output| stdout(&output).contains("nightly")),
-        "the deep tier needs a nightly toolchain: rustup toolchain install nightly"
+        "the deep suite needs a nightly toolchain: rustup toolchain install nightly"
     );
 }
 
@@ -118,7 +118,7 @@ const METADATA: (&str, &str) = ("CARGO_UNSTABLE_EMBED_METADATA", "false");
 const OLD_METADATA: (&str, &str) = ("CARGO_UNSTABLE_NO_EMBED_METADATA", "true");
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_nightly_build_directory_layouts_are_supported() {
     require_nightly();
     let nightly = ("RUSTUP_TOOLCHAIN", "nightly");
@@ -136,8 +136,7 @@ fn deep_nightly_build_directory_layouts_are_supported() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_dependencies_in_cargos_new_layout_stay_off_the_command_line() {
+fn dependencies_in_cargos_new_layout_stay_off_the_command_line() {
     let project = project();
     let path = newer_rust(&project.path().join("rust"));
     let rustc = project.path().join("rust/bin/rustc");
@@ -150,8 +149,7 @@ fn slow_dependencies_in_cargos_new_layout_stay_off_the_command_line() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_cargo_config_in_a_parent_directory_does_not_affect_the_verdict() {
+fn cargo_config_in_a_parent_directory_does_not_affect_the_verdict() {
     for settings in [
         SETTINGS,
         "build.target = [\"x86_64-unknown-linux-gnu\", \"wasm32-unknown-unknown\"]\nbuild.rustc = \"/bin/false\"",
@@ -189,8 +187,7 @@ fn environment_variables_do_not_affect_the_verdict() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_project_in_a_parent_directory_does_not_affect_the_verdict() {
+fn a_project_in_a_parent_directory_does_not_affect_the_verdict() {
     for (file, text) in [
         ("Cargo.toml", "[package]\nname = \"broken\"\n"),
         ("Cargo.toml", "no TOML"),
@@ -209,8 +206,7 @@ fn slow_a_project_in_a_parent_directory_does_not_affect_the_verdict() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_failing_linker_is_an_environment_error() {
+fn a_failing_linker_is_an_environment_error() {
     let bin = tempfile::tempdir().unwrap();
     let cc = bin.path().join("cc");
     let path = path_with(bin.path());
@@ -232,8 +228,7 @@ fn slow_a_failing_linker_is_an_environment_error() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_linker_that_breaks_after_a_pass_is_an_environment_error() {
+fn a_linker_that_breaks_after_a_pass_is_an_environment_error() {
     let project = project();
     assert_passes(&project, &[], "on the first run");
     let bin = tempfile::tempdir().unwrap();
@@ -266,16 +261,14 @@ fn an_unknown_crate_is_a_compile_error() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_link_error_caused_by_the_learner_is_a_compile_error() {
+fn a_link_error_caused_by_the_learner_is_a_compile_error() {
     let code = "unsafe extern \"C\" {\n    fn nowhere_to_be_found() -> u32;\n}\n\npub fn answer() -> u32 {\n    unsafe { nowhere_to_be_found() }\n}";
     assert_compile_error(code, "nowhere_to_be_found");
 }
 
 /// Some systems can only link with the linker named in the learner's cargo configuration.
 #[test]
-#[ignore = "slow tier"]
-fn slow_the_configured_linker_is_used_if_the_default_one_fails() {
+fn the_configured_linker_is_used_if_the_default_one_fails() {
     let project = project();
     let default_linker = which::which("cc").unwrap();
     let custom_linker = project.path().join("own-linker");
@@ -296,8 +289,7 @@ fn slow_the_configured_linker_is_used_if_the_default_one_fails() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_corrupted_dependencies_are_rebuilt() {
+fn corrupted_dependencies_are_rebuilt() {
     let project = project();
     assert_passes(&project, &[], "on the first run");
     let deps = project.workspace().join(".backlings/cache/deps");
@@ -347,8 +339,7 @@ done"#,
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_text_output_is_parsed_if_the_test_harness_lacks_json() {
+fn text_output_is_parsed_if_the_test_harness_lacks_json() {
     let project = project();
     let path = toolchain_rejecting(&project, "*json*");
     assert_passes(&project, &[("PATH", &path)], "in plain text");
@@ -364,16 +355,14 @@ fn slow_text_output_is_parsed_if_the_test_harness_lacks_json() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_the_tests_are_found_if_the_test_harness_cannot_list_them() {
+fn the_tests_are_found_if_the_test_harness_cannot_list_them() {
     let project = project();
     let path = toolchain_rejecting(&project, "*--list*");
     assert_passes(&project, &[("PATH", &path)], "without a list");
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_unsupported_test_harness_is_an_environment_error() {
+fn an_unsupported_test_harness_is_an_environment_error() {
     let project = project();
     let path = toolchain_rejecting(&project, "*format*");
     assert_environment_error(&project, &[("PATH", &path)], "rustup default stable");
@@ -384,7 +373,7 @@ fn slow_an_unsupported_test_harness_is_an_environment_error() {
 /// procedural macros, build scripts and C code. Set `BACKLINGS_GROUPS=all` to test every group,
 /// which takes several minutes.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_nightly_builds_every_kind_of_crate() {
     require_nightly();
     let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("every-group");

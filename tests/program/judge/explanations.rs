@@ -81,8 +81,7 @@ fn json_has_the_remedy_that_the_text_shows() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_comments_unused_code_and_the_output_format_do_not_change_the_explanation() {
+fn comments_unused_code_and_the_output_format_do_not_change_the_explanation() {
     let project = learner();
     for (topic, exercise, name) in [
         ("01_data_structures", "first_step_back", "index_before"),

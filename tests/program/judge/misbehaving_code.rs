@@ -236,8 +236,7 @@ fn deleting_the_tests_declaration_is_not_a_pass() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_skipping_the_required_tests_is_not_a_pass() {
+fn skipping_the_required_tests_is_not_a_pass() {
     let replaced_by = |names: &[&str]| {
         let tests = names
             .iter()

@@ -248,8 +248,7 @@ fn only_a_project_in_rust_needs_the_toolchain() {
 
 /// Another build in the same target directory can replace a crate that a recorded group depends on.
 #[test]
-#[ignore = "slow tier"]
-fn slow_prebuild_rebuilds_an_outdated_indirect_dependency() {
+fn prebuild_rebuilds_an_outdated_indirect_dependency() {
     let tests = "#[test]\nfn t() { assert_eq!(outer::ANSWER, 42); }\n";
     let exercise = files_exercise("number", &[("tests.rs", tests)]);
     let project = TestProject::course(&[exercise.with_toml("group = 'core'\n")]);
@@ -288,8 +287,7 @@ fn slow_prebuild_rebuilds_an_outdated_indirect_dependency() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_test_program_that_is_replaced_broken_or_missing_is_reported() {
+fn a_test_program_that_is_replaced_broken_or_missing_is_reported() {
     let installed = Installation::new();
     let (project, program) = (&installed.project, installed.tests_program());
     let by_hand = Command::new(&program).output().unwrap();

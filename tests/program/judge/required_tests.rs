@@ -122,8 +122,7 @@ fn assert_no_tests(project: &TestProject, declarations: &[String]) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_generated_and_nested_tests_cannot_be_disabled() {
+fn generated_and_nested_tests_cannot_be_disabled() {
     let disabled = "#[cfg(any())]\nmod tests;\n";
     let own = empty_tests();
     let redirected =

@@ -47,8 +47,7 @@ fn a_failed_probe_is_repeated_once_for_each_save() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_probe_that_hangs_is_an_environment_error() {
+fn a_probe_that_hangs_is_an_environment_error() {
     let project = TestProject::new(&[Exercise::answer("first")]);
     let bin = project.path().join("bin");
     write_script(&bin.join("rustc"), "sleep 1000");

@@ -141,8 +141,7 @@ fn a_misspelled_project_language_gets_a_note() {
 
 #[cfg(unix)]
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_languages_nickname_gets_a_note_but_another_language_does_not() {
+fn a_languages_nickname_gets_a_note_but_another_language_does_not() {
     assert_language_notes(&[("golang", true), ("ruby", false)]);
 }
 

@@ -76,7 +76,7 @@ fn answer(body: &str) -> String {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_wine_enforces_limits_resets_and_watches() {
     let exe = Exe::build();
     let limited = |name, seconds: u32| {
@@ -94,7 +94,7 @@ fn deep_wine_enforces_limits_resets_and_watches() {
 /// Also covers building the kit with the Windows version of cargo. Wine doesn't report a job's CPU
 /// time, so every job looks idle, and the exercise has to be one whose tests finish quickly.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_wine_solves_an_official_exercise() {
     let exe = Exe::build();
     let dir = tempfile::tempdir().unwrap();

@@ -42,14 +42,14 @@ fn assert_passes(name: &str, edits: &[(&str, &str)]) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_kubernetes_lab_accepts_a_polling_loop() {
     let watch = "if kubectl rollout status deployment/shop --timeout=15m";
     assert_passes("kubectl_rollback", &[(watch, POLLING)]);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_kubernetes_lab_accepts_reading_a_status() {
     assert_passes(
         "kubectl_drain_rbac",
@@ -58,7 +58,7 @@ fn deep_kubernetes_lab_accepts_reading_a_status() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_prometheus_lab_accepts_an_interval_on_the_rule_group() {
     assert_passes(
         "prom_scrape_and_page",

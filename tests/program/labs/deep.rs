@@ -52,7 +52,7 @@ fn untidy() {
 "#;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_labs_start_every_run_with_a_clean_server() {
     for server in ["postgres-replica", "redis"] {
         let project = TestProject::new(&[lab("untidy", server, UNTIDY_TESTS)]);
@@ -75,7 +75,7 @@ fn deep_labs_start_every_run_with_a_clean_server() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_labs_pass_with_every_official_solution() {
     let (project, course) = (
         TestProject::course(&[]),
@@ -108,7 +108,7 @@ fn deep_labs_pass_with_every_official_solution() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_labs_without_rust_pass_and_serve_their_data() {
     let (project, course) = (
         TestProject::course(&[]),

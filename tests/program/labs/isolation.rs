@@ -16,7 +16,7 @@ use crate::support::pty::Terminal;
 use crate::support::pty::eventually;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_labs_are_private_and_end_when_backlings_is_killed() {
     // RabbitMQ listens for AMQP, for epmd and for Erlang distribution. Kafka has a broker and a
     // controller. Kubernetes has the API server, and two ports of etcd.
@@ -74,7 +74,7 @@ fn deep_labs_are_private_and_end_when_backlings_is_killed() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_labs_leak_no_shared_memory_when_initdb_is_interrupted() {
     let project = TestProject::new(&[lab("private", "postgres", "")]);
     let serve = Terminal::run(

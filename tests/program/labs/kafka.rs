@@ -163,7 +163,7 @@ fn untidy() {
 "#;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_labs_keep_kafka_running_and_delete_its_topics() {
     let project = TestProject::new(&[lab("untidy", "kafka", UNTIDY_TESTS)]);
     save_answer(&project, "untidy", 1);

@@ -37,7 +37,7 @@ fn printed_after(serve: &Terminal, start: &str) -> String {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_kubernetes_lab_only_reaches_its_own_cluster() {
     let project = TestProject::course(&[]);
     let init = ["init", "workspace", "--no-git", "--language", "python"];
@@ -109,7 +109,7 @@ fn deep_kubernetes_lab_only_reaches_its_own_cluster() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_kubernetes_calls_no_webhook() {
     let project = TestProject::new(&[lab("private", "kubernetes", "")]);
     let serve = with_servers(&project, &["serve", "private"]);

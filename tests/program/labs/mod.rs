@@ -126,8 +126,7 @@ fn watch_mode_advances_past_a_lab_without_its_server() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_unusable_server_is_an_environment_error() {
+fn an_unusable_server_is_an_environment_error() {
     let project = project();
     install_script(&project, "6.2.1", "");
     let (code, text) = run(&project, &["run", "cache"]);
@@ -185,8 +184,7 @@ fn a_served_lab_ends_when_backlings_is_killed() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_dev_check_records_a_lab_only_if_it_ran() {
+fn dev_check_records_a_lab_only_if_it_ran() {
     let project = project();
     let course = project.course_dir();
     let args = ["--track", course.to_str().unwrap(), "dev", "check"];

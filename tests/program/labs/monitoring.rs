@@ -48,7 +48,7 @@ receivers:
 ];
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_prometheus_lab_pages_the_terminal_and_reaches_nothing_else() {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git"]);

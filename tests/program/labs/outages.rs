@@ -91,7 +91,7 @@ fn a_labs_temporary_files_are_outside_the_workspace() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_prometheus_that_is_killed_or_crashes_is_an_environment_error() {
     const LAB: &str = "prom_scrape_and_page";
     let project = TestProject::course(&[]);

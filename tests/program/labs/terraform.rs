@@ -47,7 +47,7 @@ const ROUTES: &[(&str, &str, &str)] = &[
 ];
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_terraform_labs_never_contact_another_server() {
     let (project, course) = (
         TestProject::course(&[]),
@@ -86,7 +86,7 @@ fn deep_terraform_labs_never_contact_another_server() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_terraform_labs_get_a_moto_that_only_stores_data() {
     let project = TestProject::new(&[lab("cloud", "terraform", "")]);
     let serve = with_servers(&project, &["serve", "cloud"]);

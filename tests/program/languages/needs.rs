@@ -53,7 +53,7 @@ fn serving_a_python_problem_is_a_usage_error() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_stub_from_before_the_prelude_is_graded_as_not_begun() {
     let project = TestProject::course(&[]);
     let stub = include_str!("../../../exercises/01_data_structures/two_sum/python/two_sum.py");
@@ -73,7 +73,7 @@ fn deep_python_stub_from_before_the_prelude_is_graded_as_not_begun() {
 
 #[cfg(unix)]
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_check_skips_what_needs_rust_if_that_is_missing() {
     let project = TestProject::official(&["--language", "python"]);
     let mut python = std::process::Command::new("python3");

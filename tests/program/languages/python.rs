@@ -221,7 +221,7 @@ fn a_missing_old_or_broken_python_is_an_environment_error() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_failures_show_the_input_the_output_and_the_learners_line() {
     let project = workspace();
     let run = |source: &str| {
@@ -279,7 +279,7 @@ fn deep_python_failures_show_the_input_the_output_and_the_learners_line() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_passes_only_if_the_courses_tests_report_it() {
     let project = workspace();
     let dir = project.workspace().join(DIR);
@@ -305,7 +305,7 @@ fn deep_python_passes_only_if_the_courses_tests_report_it() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_ignores_the_learners_environment_and_never_asks_for_rust() {
     let project = workspace();
     // The fixture has filled this cache, to spare other tests the lookup.
@@ -344,7 +344,7 @@ fn deep_python_ignores_the_learners_environment_and_never_asks_for_rust() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_pass_survives_a_switch_a_reset_and_a_review() {
     let project = workspace();
     assert_eq!(judge(&project, "return n + n")["verdict"], "passed");
@@ -375,7 +375,7 @@ fn deep_python_pass_survives_a_switch_a_reset_and_a_review() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_records_need_no_python_and_identify_known_mistakes() {
     let project = workspace();
     let check = ["dev", "check", "language=python"];
@@ -422,7 +422,7 @@ fn deep_python_records_need_no_python_and_identify_known_mistakes() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_only_exercise_uses_plain_unittest() {
     let project = course();
     let tests = "import unittest\nfrom same import same\n\nclass Tests(unittest.TestCase):\n    \
@@ -468,7 +468,7 @@ fn deep_python_only_exercise_uses_plain_unittest() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_is_graded_only_on_request() {
     let project = workspace();
     write(&own_file(&project), &answer("return 2 * n"));

@@ -14,7 +14,7 @@ const SOLUTIONS: &str = concat!(
 );
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_shell_failure_shows_the_script_and_its_errors() {
     let project = TestProject::official(&["--language", "python"]);
     let script = format!("{EXERCISES}/bash_access_logs/count_errors.sh");
@@ -29,7 +29,7 @@ fn deep_shell_failure_shows_the_script_and_its_errors() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_shell_failure_shows_a_blocked_write() {
     let project = TestProject::official(&["--language", "python"]);
     let decoy = project.path().join("decoy/a.log");
@@ -65,7 +65,7 @@ fn install_jq(project: &TestProject, code: &str) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_shell_scripts_are_not_blamed_for_the_machines_programs() {
     let project = TestProject::official(&["--language", "python"]);
     install_jq(&project, "echo broken >&2; exit 2");
@@ -101,7 +101,7 @@ fn deep_shell_scripts_are_not_blamed_for_the_machines_programs() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_shell_scripts_are_graded_in_the_sandbox() {
     let project = TestProject::course(&[]);
     let decoy = project.path().join("decoy");

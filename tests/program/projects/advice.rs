@@ -182,7 +182,7 @@ async fn main() {
 "#;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_advice_matches_the_errors_of_the_real_libraries() {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=junior"]);

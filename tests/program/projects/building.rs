@@ -13,8 +13,7 @@ fn set_build(project: &TestProject, script: &str) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_cargo_settings_in_the_shell_never_start_an_old_executable() {
+fn cargo_settings_in_the_shell_never_start_an_old_executable() {
     let project = TestProject::with_project();
     write(&project.own("src/main.rs"), &rust("one"));
     project.succeed(&["run", "one"]);
@@ -131,8 +130,7 @@ fn a_data_file_that_the_service_rewrites_does_not_keep_watch_mode_busy() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_build_that_lacks_the_network_is_not_the_learners_mistake() {
+fn a_build_that_lacks_the_network_is_not_the_learners_mistake() {
     let project = TestProject::with_script_project();
     for (build, message) in [
         ("echo no network; echo plug it in; exit 69", "plug it in"),

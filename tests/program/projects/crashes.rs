@@ -92,29 +92,25 @@ fn shell(dir: &Path, script: &str) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_taking_the_reference_survives_a_kill_at_any_step() {
+fn taking_the_reference_survives_a_kill_at_any_step() {
     Faulty::new(TestProject::with_awkward_project()).sweep(TAKE, "kill");
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_skipping_ahead_survives_a_kill_at_any_step() {
+fn skipping_ahead_survives_a_kill_at_any_step() {
     let skip = &["reset", "two", "--language=sh"];
     Faulty::new(TestProject::with_awkward_project()).sweep(skip, "kill");
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_restoring_survives_a_full_disk_at_any_step() {
+fn restoring_survives_a_full_disk_at_any_step() {
     let project = TestProject::with_awkward_project();
     project.succeed(TAKE);
     Faulty::new(project).sweep(&["restore", "one"], "full");
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_undo_that_is_killed_at_any_step_can_be_repeated() {
+fn an_undo_that_is_killed_at_any_step_can_be_repeated() {
     let project = TestProject::with_awkward_project();
     project.succeed(TAKE);
     let faulty = Faulty::new(project);
@@ -137,8 +133,7 @@ fn slow_an_undo_that_is_killed_at_any_step_can_be_repeated() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_every_replacement_survives_every_fault() {
+fn every_replacement_survives_every_fault() {
     let reset = &["reset", "two", "--language=rust"];
     for args in [TAKE, reset, &["reset", "one"], &["restore", "one"]] {
         for fault in ["kill", "full"] {
@@ -153,8 +148,7 @@ fn slow_every_replacement_survives_every_fault() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_edits_between_a_crash_and_the_next_command_are_kept() {
+fn edits_between_a_crash_and_the_next_command_are_kept() {
     let faulty = Faulty::new(TestProject::with_script_project());
     let project = &faulty.0;
     for at in 0.. {

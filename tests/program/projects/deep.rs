@@ -18,7 +18,7 @@ fn stages(course: &Course) -> Vec<&str> {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_projects_pass_in_python_and_explain_a_broken_service() {
     let learner = Learner::new("python", Vec::new());
     learner.pass(&stages(&backlings::official::course().unwrap()));
@@ -49,7 +49,7 @@ fn deep_projects_pass_in_python_and_explain_a_broken_service() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_projects_pass_in_go() {
     let course = backlings::official::course().unwrap();
     let stages = stages(&course);
@@ -87,19 +87,19 @@ fn assert_server_stages_pass(language: Language, mut env: Vec<(String, String)>)
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_server_stages_pass_in_python() {
     assert_server_stages_pass(Language::Python, Vec::new());
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_server_stages_pass_in_go() {
     assert_server_stages_pass(Language::Go, go_env());
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_production_stages_pass_on_real_servers() {
     let course = backlings::official::course().unwrap();
     let last = course.stages("conduit").pop().unwrap();

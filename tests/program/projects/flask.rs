@@ -39,7 +39,7 @@ fn build_offline(dir: &Path) -> Command {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_flask_build_installs_once_and_recovers() {
     let project = with_python_starter();
     let dir = project.workspace().join("projects/conduit");
@@ -71,7 +71,7 @@ fn deep_flask_build_installs_once_and_recovers() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_flask_build_follows_the_requirements_whatever_pip_is_set_to_do() {
     let project = with_python_starter();
     let dir = project.workspace().join("projects/conduit");
@@ -98,7 +98,7 @@ fn deep_flask_build_follows_the_requirements_whatever_pip_is_set_to_do() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_flask_build_runs_without_the_name_python3() {
     let project = TestProject::with_script_project();
     let config = "build = [\"python3\", \"-c\", \"exit('it ran')\"]\nstart = [\"./main.sh\"]\n";

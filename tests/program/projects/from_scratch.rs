@@ -15,19 +15,19 @@ fn assert_references_pass(language: &str, env: &[(String, String)]) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_from_scratch_references_pass_in_go() {
     assert_references_pass("go", &go_env());
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_from_scratch_references_pass_in_rust() {
     assert_references_pass("rust", &[]);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_raft_scenarios_reach_their_setup_with_three_designs() {
     let mut check = Command::new("python3");
     check
@@ -39,7 +39,7 @@ fn deep_raft_scenarios_reach_their_setup_with_three_designs() {
 
 #[test]
 #[cfg(target_os = "linux")]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_reference_servers_handle_real_clients_and_rare_input() {
     let config = tempfile::tempdir().unwrap();
     crate::support::write(&config.path().join("go/telemetry/mode"), "off");

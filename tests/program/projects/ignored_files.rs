@@ -169,8 +169,7 @@ fn git(dir: &Path, args: &[&str]) -> String {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_random_rules_ignore_the_same_files_as_git() {
+fn random_rules_ignore_the_same_files_as_git() {
     const NAMES: [&str; 12] = [
         "c", "ab", "B", "a.c", ".a", "a ", "#a", "!", "]", "-", "*", "7",
     ];

@@ -303,8 +303,7 @@ fn one_key_skips_ahead_to_the_next_stage_and_another_goes_back() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_the_commands_for_joining_conduit_succeed_in_every_language() {
+fn the_commands_for_joining_conduit_succeed_in_every_language() {
     use Language::{Go, Python, Rust};
 
     let course = Course::from_dir(env!("CARGO_MANIFEST_DIR").as_ref()).unwrap();

@@ -42,8 +42,7 @@ fn a_cargo_project_is_rebuilt_whenever_its_files_change() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_missing_network_is_not_the_learners_fault() {
+fn a_missing_network_is_not_the_learners_fault() {
     let project = TestProject::with_project();
     let manifest = project.read_own("Cargo.toml") + "\n[dependencies]\nitoa = \"1\"\n";
     write(&project.own("Cargo.toml"), &manifest);

@@ -23,8 +23,7 @@ fn with_one_second(service: &str) -> TestProject {
 const BUSY: &str = "sh -c 'ulimit -t 2; while :; do :; done'";
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_startup_time_does_not_count_against_the_cpu_limit() {
+fn startup_time_does_not_count_against_the_cpu_limit() {
     let service = format!("echo 3000 3000 >> \"$BACKLINGS_STARTUP_LOG\"\n{BUSY}");
     with_one_second(&service).succeed(&["run", "one"]);
 }

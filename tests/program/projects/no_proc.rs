@@ -6,7 +6,7 @@ use std::{env, fs};
 use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_no_proc_finds_the_same_mistakes() {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=junior"]);

@@ -51,8 +51,7 @@ fn a_finished_project_stays_finished_when_it_gains_an_optional_stage() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_chat_and_conduit_are_finished_with_the_stages_of_release_0_12() {
+fn chat_and_conduit_are_finished_with_the_stages_of_release_0_12() {
     let project = TestProject::course(&[]);
     project.succeed(&[
         "init",

@@ -9,7 +9,7 @@ use crate::support::installers::{MOTO, install};
 use crate::support::{TestProject, stderr};
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_orders_references_pass_in_go_and_rust() {
     let course = backlings::official::course().unwrap();
     let stages = Vec::from_iter(course.stages("orders").iter().map(|it| it.name.as_str()));
@@ -19,7 +19,7 @@ fn deep_orders_references_pass_in_go_and_rust() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_orders_is_isolated_from_aws_and_matches_moto() {
     let project = TestProject::course(&[]);
     project.succeed(&[

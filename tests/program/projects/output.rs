@@ -61,7 +61,7 @@ fn save(project: &TestProject, name: &str, code: &str) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_output_of_a_node_is_only_blamed_on_logging_if_it_is_a_log() {
     let (project, run) = (workspace(), ["run", "raftkv_single_node"]);
     let printing = |value| NODE.replace("print(", &format!("print({value}); print("));
@@ -85,7 +85,7 @@ fn deep_output_of_a_node_is_only_blamed_on_logging_if_it_is_a_log() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_output_that_never_ends_is_reported_and_takes_little_space() {
     let project = workspace();
     let log = || "while True: print('waiting ' * 500, file=sys.stderr)".to_string();

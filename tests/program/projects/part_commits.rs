@@ -100,8 +100,7 @@ fn a_series_with_an_empty_commit_survives_the_round_trip_through_git() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_dev_bench_times_the_pass_of_the_first_part() {
+fn dev_bench_times_the_pass_of_the_first_part() {
     let project = course(&["uno", "uno eins", "uno eins one"]);
 
     // The benchmark uses the reference in the project's first language.

@@ -7,7 +7,7 @@ use crate::support::installers::go_env;
 use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_go_reference_opens_a_released_database() {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=junior"]);

@@ -140,8 +140,7 @@ fn switching_keeps_commits_a_bisection_and_the_built_dependencies() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_interrupted_switch_loses_nothing() {
+fn an_interrupted_switch_loses_nothing() {
     if skip_without_git() {
         return;
     }

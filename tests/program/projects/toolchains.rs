@@ -38,8 +38,7 @@ fn date_in_future(path: &Path) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_edit_is_built_after_the_clock_is_set_back() {
+fn an_edit_is_built_after_the_clock_is_set_back() {
     let project = TestProject::with_project();
     let path = newer_rust(&project.path().join("rust"));
     let elsewhere = project.path().join("elsewhere");
@@ -67,8 +66,7 @@ fn slow_an_edit_is_built_after_the_clock_is_set_back() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_cargo_settings_that_break_every_project_are_named() {
+fn cargo_settings_that_break_every_project_are_named() {
     let project = TestProject::with_project();
     write(&project.own("src/main.rs"), "fn main() {}\nfn later() {}\n");
     for setting in [
@@ -82,8 +80,7 @@ fn slow_cargo_settings_that_break_every_project_are_named() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_old_go_is_not_a_compile_error() {
+fn an_old_go_is_not_a_compile_error() {
     let project = go_project();
     let debian_12 = r#"[ "$1" = version ] && exec echo go version go1.19.8 linux/amd64
 echo "go.mod:3: invalid go version '1.24.0': must match format 1.23"; exit 1"#;
@@ -92,8 +89,7 @@ echo "go.mod:3: invalid go version '1.24.0': must match format 1.23"; exit 1"#;
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_go_that_hangs_is_an_environment_error() {
+fn a_go_that_hangs_is_an_environment_error() {
     let project = go_project();
     let path = mock(&project, "go", "sleep 1000");
     assert_has(&run_with(&project, &[("PATH", &path)], 3), "`go version`");
@@ -113,8 +109,7 @@ fn the_first_go_build_counts_its_packages() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_flags_do_not_turn_errors_into_json() {
+fn go_flags_do_not_turn_errors_into_json() {
     if let Err(error) = backlings_judge::GoToolchain::find(Path::new(".")) {
         return crate::support::skip("a Go test", error.what);
     }
@@ -156,8 +151,7 @@ fn doctor_starts_with_the_learners_language_and_knows_what_their_roadmap_needs()
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_runtime_that_cannot_start_is_named_with_its_settings() {
+fn a_runtime_that_cannot_start_is_named_with_its_settings() {
     let project = TestProject::with_script_project();
     for (program, name) in [("python3", "PYTHONHOME"), ("node", "NODE_OPTIONS")] {
         write(
@@ -186,8 +180,7 @@ fn a_setting_that_the_tests_remove_does_not_hide_the_learners_mistake() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_surrounding_package_json_is_named_if_it_disables_require() {
+fn a_surrounding_package_json_is_named_if_it_disables_require() {
     let project = TestProject::with_script_project();
     let path = mock(&project, "node", "");
     write(
@@ -233,7 +226,7 @@ fn a_start_command_that_compiles_gets_a_suggestion() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_go_settings_work_or_are_named() {
     let (project, installed) = (go_project(), go_env());
     let saved = project.path().join("go.env");

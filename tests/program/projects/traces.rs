@@ -58,7 +58,7 @@ fn run(project: &TestProject, stage: &str, config: &str, file: &str, code: &str)
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_traces_name_the_line_that_crashes_or_hangs() {
     let project = TestProject::course(&[]);
     project.succeed(&[
@@ -112,7 +112,7 @@ os._exit(0)
 "#;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_traces_during_a_wait_do_not_disturb_the_service() {
     let dir = tempfile::tempdir().unwrap();
     let hook = include_str!("../../../crates/judge/src/project/service/sitecustomize.py");
@@ -134,8 +134,7 @@ fn deep_traces_during_a_wait_do_not_disturb_the_service() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_rust_services_panic_inside_a_library_has_the_learners_line() {
+fn a_rust_services_panic_inside_a_library_has_the_learners_line() {
     let project = TestProject::official(&["--roadmap=junior", "--minimal", "--language=rust"]);
     write(
         &project.workspace().join("projects/chat/src/main.rs"),

@@ -1,4 +1,4 @@
-//! Tests `backlings book`. Most tests check the generated mdBook project. The deep tier builds
+//! Tests `backlings book`. Most tests check the generated mdBook project. The deep suite builds
 //! it and uses the website in headless Chromium.
 
 use std::collections::{BTreeMap, HashSet};
@@ -192,8 +192,7 @@ fn the_sources_have_every_page_but_no_solutions_and_no_raw_html() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_the_official_book_has_no_dead_links() {
+fn the_official_book_has_no_dead_links() {
     let pages = sources(&TestProject::course(&[]), &[]);
     let mut targets = HashSet::new();
     for (path, page) in &pages {
@@ -426,7 +425,7 @@ const results = {};
 </script></body>"##;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_browser_book_supports_search_and_navigation() {
     let project = course();
     // This cache outlives the test, so that mdBook is compiled only once.

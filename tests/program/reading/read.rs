@@ -151,8 +151,7 @@ fn terms_are_linked_only_where_they_are_meant() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_the_official_course_has_no_dead_links() {
+fn the_official_course_has_no_dead_links() {
     // `--track` replaces the course, so any workspace will do.
     let project = course();
     for part in [&[][..], &["database_internals"]] {

@@ -103,7 +103,7 @@ pub(super) fn check_near(decoy: &Decoy, project: &TestProject, name: &str) -> Va
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_real_tools_check_the_files_of_a_project() {
     let (project, decoy) = (workspace(), Decoy::new());
     project.succeed(&["solution", "conduit_ci", "--spoil", "--take"]);
@@ -143,7 +143,7 @@ fn deep_real_tools_check_the_files_of_a_project() {
 
 /// promsim's own tests check that it returns the results in the same file.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_promtool_returns_the_same_query_results_as_the_simulator() {
     let cases =
         Path::new(env!("CARGO_MANIFEST_DIR")).join("kit/tool-sims/promsim/src/query/cases.yml");
@@ -158,7 +158,7 @@ fn deep_promtool_returns_the_same_query_results_as_the_simulator() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_real_tools_ignore_servers_named_in_the_files() {
     let (project, course, decoy) = (
         workspace(),
@@ -405,7 +405,7 @@ const EDITS: &[(&str, &str, &str, bool)] = &[
 ];
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_real_tools_agree_with_the_simulators() {
     let (project, course) = (workspace(), backlings::official::course().unwrap());
     let path = format!("{}:{}", *TOOLS, std::env::var("PATH").unwrap());
@@ -426,7 +426,7 @@ fn deep_real_tools_agree_with_the_simulators() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_real_tools_run_rust_code_against_real_servers() {
     let (project, course, decoy) = (
         workspace(),

@@ -91,7 +91,7 @@ fn submit(project: &TestProject, course: &Course, answer: &Answer) -> Value {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_real_tools_accept_every_solution() {
     let (course, decoy) = (backlings::official::course().unwrap(), Decoy::new());
 
@@ -121,7 +121,7 @@ fn deep_real_tools_accept_every_solution() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_real_tools_and_the_judge_accept_every_right_answer() {
     let course = backlings::official::course().unwrap();
     let answers = answers(&course);

@@ -336,8 +336,7 @@ fn dev_mutants() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_dev_bench() {
+fn dev_bench() {
     let bench = |project: &TestProject, args: &[&str]| {
         let command = ["--track", "track", "dev", "bench", "--quick"];
         let (_, mut report) = project.json(&[&command, args].concat());

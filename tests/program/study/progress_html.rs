@@ -1,4 +1,4 @@
-//! Tests the page that `progress --format html` generates. The deep tier renders it in headless Chromium.
+//! Tests the page that `progress --format html` generates. The deep suite renders it in headless Chromium.
 
 use std::fs;
 use std::path::Path;
@@ -67,7 +67,7 @@ fn the_page_is_self_contained_and_escapes_titles() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_browser_shows_the_progress() {
     let browser = browser();
     let project = project();
@@ -92,7 +92,7 @@ fn deep_browser_shows_the_progress() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_browser_layout_fits_a_phone_and_supports_dark_mode() {
     let browser = browser();
     let project = project();

@@ -94,8 +94,7 @@ fn teaches(course: &Course, exercise: &Exercise, subject: &str) -> bool {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_every_block_fills_its_weeks_with_its_subject_and_schedules_its_goals() {
+fn every_block_fills_its_weeks_with_its_subject_and_schedules_its_goals() {
     let course = backlings::official::course().unwrap();
     let mut faults = Vec::new();
     for language in LANGUAGES {
@@ -145,7 +144,7 @@ fn slow_every_block_fills_its_weeks_with_its_subject_and_schedules_its_goals() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_roadmaps_can_be_finished_with_servers() {
     let course = backlings::official::course().unwrap();
     if let Some(error) = course.exercises().iter().find_map(unavailable) {
@@ -155,7 +154,7 @@ fn deep_roadmaps_can_be_finished_with_servers() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_roadmaps_can_be_finished_without_servers() {
     walk_all(&backlings::official::course().unwrap(), false);
 }

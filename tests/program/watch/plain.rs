@@ -29,8 +29,7 @@ fn without_a_terminal_the_default_command_judges_once() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_without_a_terminal_a_clone_gets_a_junior_workspace() {
+fn without_a_terminal_a_clone_gets_a_junior_workspace() {
     let project = TestProject::course(&[]);
     write(&project.path().join("Cargo.toml"), "name = \"backlings\"");
     write(&project.path().join("info.toml"), "");

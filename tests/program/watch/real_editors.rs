@@ -25,7 +25,7 @@ const PLAYWRIGHT: (&str, &str) = (
 );
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_code_server_takes_a_learner_through_the_first_steps() {
     let repository = Path::new(env!("CARGO_MANIFEST_DIR"));
     // Below the repository, the workspace would count as part of a clone.
@@ -47,7 +47,7 @@ fn deep_code_server_takes_a_learner_through_the_first_steps() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_neovim_opens_each_exercise_next_to_its_terminal() {
     let workspace = Workspace::new();
     let settings = workspace.root().join("backlings.toml");
@@ -72,7 +72,7 @@ fn deep_neovim_opens_each_exercise_next_to_its_terminal() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_neovim_shows_the_file_and_all_of_a_terminal_that_was_floating() {
     let workspace = Workspace::new();
     let float = "call nvim_open_win(nvim_create_buf(0, 1), 1, \

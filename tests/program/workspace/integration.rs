@@ -214,8 +214,7 @@ fn cargo_test_works_for_every_group_from_the_start() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_groups_without_dependencies_work_offline() {
+fn groups_without_dependencies_work_offline() {
     let project = two_groups();
     let home = project.path().join("empty-home");
     fs::create_dir(&home).unwrap();
@@ -243,8 +242,7 @@ fn slow_groups_without_dependencies_work_offline() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_workspace_from_the_first_release_is_migrated() {
+fn a_workspace_from_the_first_release_is_migrated() {
     let project = two_groups();
     let state = project.workspace().join(".backlings");
     // Recreate the first release's layout. It had no separate cargo workspace, and a group became a
@@ -374,8 +372,7 @@ const NO_LOCKS: &str = "#[unsafe(no_mangle)]\nextern \"C\" fn flock(_: i32, _: i
 
 #[cfg(target_os = "linux")]
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_file_system_without_locks_works_and_warns_once() {
+fn a_file_system_without_locks_works_and_warns_once() {
     for (name, error) in [("ENOLCK", "37"), ("EOPNOTSUPP", "95")] {
         let project = project();
         let source = project.path().join("no_locks.rs");

@@ -11,7 +11,7 @@ use super::{course_files, root};
 const LAST_STAGE: &str = "parcels_consumer";
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_parcels_references_survive_combined_faults() {
     // In a copy of the course, the scenarios take the place of a stage's tests.
     let copy = tempfile::tempdir().unwrap();

@@ -43,8 +43,7 @@ fn cargo_runs(course: &Course, args: &[&str], env: &[(&str, &str)]) -> Vec<(Stri
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_sampling_builds_the_stub_the_solution_and_one_wrong_answer_with_cargo() {
+fn sampling_builds_the_stub_the_solution_and_one_wrong_answer_with_cargo() {
     let course = logging_course();
     for args in ["--write", "--sample=a"] {
         let runs = cargo_runs(&course, &[args], &[]);
@@ -57,8 +56,7 @@ fn slow_sampling_builds_the_stub_the_solution_and_one_wrong_answer_with_cargo() 
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_sample_reports_a_recorded_stub_that_cargo_cannot_build() {
+fn a_sample_reports_a_recorded_stub_that_cargo_cannot_build() {
     let mut files = exercise("one");
     let assertion = format!("const _: () = assert!(!({BY_CARGO}));\n\n#[cfg(test)]");
     replace_once(&mut files, "one.rs", "#[cfg(test)]", &assertion);
@@ -75,8 +73,7 @@ fn slow_a_sample_reports_a_recorded_stub_that_cargo_cannot_build() {
 
 #[cfg(unix)]
 #[test]
-#[ignore = "slow tier"]
-fn slow_cargo_uses_the_same_linker_as_the_judge() {
+fn cargo_uses_the_same_linker_as_the_judge() {
     use std::os::unix::fs::PermissionsExt;
 
     let course = logging_course();

@@ -89,8 +89,7 @@ fn forget_results(course: &Course) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_kit_change_outdates_no_record_but_is_judged() {
+fn a_kit_change_outdates_no_record_but_is_judged() {
     let course = course();
     let record = fs::read_to_string(course.path(RECORD)).unwrap();
 
@@ -108,8 +107,7 @@ fn slow_a_kit_change_outdates_no_record_but_is_judged() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_kit_that_changes_which_tests_fail_fails_the_check() {
+fn a_kit_that_changes_which_tests_fail_fails_the_check() {
     let course = course();
 
     // Only the test that doesn't use the kit still rejects the wrong answers.
@@ -124,8 +122,7 @@ fn slow_a_kit_that_changes_which_tests_fail_fails_the_check() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_reworded_kit_message_fails_the_check_until_it_is_recorded() {
+fn a_reworded_kit_message_fails_the_check_until_it_is_recorded() {
     let course = course();
     write_kit(&course, "actual == expected", "found");
     assert_eq!(check(&course, &["--records"]).0, 0);

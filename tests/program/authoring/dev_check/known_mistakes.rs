@@ -94,8 +94,7 @@ fn a_partial_solution_is_not_counted_as_an_unseen_hint() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_known_mistake_is_recognized_whether_or_not_its_panic_is_the_first() {
+fn a_known_mistake_is_recognized_whether_or_not_its_panic_is_the_first() {
     let at_zero = |code: &str| format!("if number == 0 {{ {code} }} else {{ number * 2 }}");
     let after_a_panic = |value| {
         at_zero(&format!(

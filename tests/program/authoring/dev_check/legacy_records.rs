@@ -119,8 +119,7 @@ fn only_a_current_record_is_converted_without_judging() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_record_of_release_0_14_is_compared_with_the_outcomes_and_converted() {
+fn a_record_of_release_0_14_is_compared_with_the_outcomes_and_converted() {
     let course = Course::new(&[("one", exercise("one"))]);
     course.write(NEW_FILE, RECORD_OF_0_14);
 
@@ -130,8 +129,7 @@ fn slow_a_record_of_release_0_14_is_compared_with_the_outcomes_and_converted() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_record_of_release_0_10_is_outdated_until_it_is_converted() {
+fn a_record_of_release_0_10_is_outdated_until_it_is_converted() {
     let course = old_course();
     assert!(check(&course, "--records").1.contains("is outdated"));
     assert_eq!(check(&course, "--allow-stale"), (0, String::new()));
@@ -146,8 +144,7 @@ fn slow_a_record_of_release_0_10_is_outdated_until_it_is_converted() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_record_of_release_0_4_gains_its_messages() {
+fn a_record_of_release_0_4_gains_its_messages() {
     let course = old_course();
     let messages = Course::exercise_path("one", "solution/wrong/messages.toml");
     fs::remove_file(course.path(&messages)).unwrap();

@@ -18,8 +18,7 @@ fn each_violation_in_the_text_produces_exactly_the_expected_findings() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_each_violation_in_the_results_produces_exactly_the_expected_findings() {
+fn each_violation_in_the_results_produces_exactly_the_expected_findings() {
     assert_findings(IN_THE_RESULTS, &["--no-agree", "--write"]);
 }
 
@@ -58,8 +57,7 @@ fn assert_findings(cases: &[Case], options: &[&str]) {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_valid_course_passes_and_is_judged_again_only_after_an_edit() {
+fn a_valid_course_passes_and_is_judged_again_only_after_an_edit() {
     let course = Course::new(&[("one", exercise("one")), ("two", exercise("two"))]);
     let missing = course.check(&["--format", "json"]);
     assert_eq!(missing.code, Some(1));
@@ -97,8 +95,7 @@ fn slow_a_valid_course_passes_and_is_judged_again_only_after_an_edit() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_repeat_reruns_only_the_solution_and_detects_flaky_tests() {
+fn repeat_reruns_only_the_solution_and_detects_flaky_tests() {
     let course = Course::new(&[("one", exercise("one"))]);
     // On Linux, this is the only place where a test can leave a file for the next run.
     let shared = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir());
@@ -135,8 +132,7 @@ fn slow_repeat_reruns_only_the_solution_and_detects_flaky_tests() {
 
 #[cfg(target_os = "linux")]
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_wrong_answer_near_the_time_limit_is_listed_but_is_not_a_finding() {
+fn a_wrong_answer_near_the_time_limit_is_listed_but_is_not_a_finding() {
     // Fields 14 and 15 are user and system CPU time in hundredths of a second, so this uses the
     // same CPU time on every machine.
     let works = r#"while number == 0 && std::fs::read_to_string("/proc/self/stat").unwrap().split(' ').skip(13).take(2).map(|ticks| ticks.parse::<u32>().unwrap()).sum::<u32>() < 320 {} -number"#;
@@ -160,8 +156,7 @@ fn slow_a_wrong_answer_near_the_time_limit_is_listed_but_is_not_a_finding() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_test_that_passes_in_the_judge_but_fails_in_cargo_is_reported() {
+fn a_test_that_passes_in_the_judge_but_fails_in_cargo_is_reported() {
     let mut files = exercise("one");
     replace_once(
         &mut files,
@@ -182,8 +177,7 @@ fn slow_a_test_that_passes_in_the_judge_but_fails_in_cargo_is_reported() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_unlisted_directories_and_missing_chapters_are_reported() {
+fn unlisted_directories_and_missing_chapters_are_reported() {
     let course = Course::new(&[("one", exercise("one"))]);
     course.write("exercises/01_numbers/left_over/tests.rs", "");
     course.write("solutions/02_other/x/after.md", "");
@@ -200,8 +194,7 @@ fn slow_unlisted_directories_and_missing_chapters_are_reported() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_figure_needs_alt_text_and_must_fit_in_a_terminal() {
+fn a_figure_needs_alt_text_and_must_fit_in_a_terminal() {
     let course = Course::new(&[("one", exercise("one"))]);
     let (fits, wide) = ("─".repeat(76), "-".repeat(77));
     let blocks = [
@@ -236,8 +229,7 @@ fn an_unmatched_filter_or_a_missing_course_is_a_usage_error() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_scaffolded_exercise_needs_only_its_content() {
+fn a_scaffolded_exercise_needs_only_its_content() {
     let course = Course::new(&[("one", exercise("one")), ("two", exercise("two"))]);
     let make = |args: &[&str]| backlings(course.dir.path(), &[&["dev", "new"], args].concat());
     assert!(

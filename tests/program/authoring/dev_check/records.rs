@@ -42,8 +42,7 @@ fn record_findings(course: &Course) -> String {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_only_targets_affected_by_a_change_are_judged_again() {
+fn only_targets_affected_by_a_change_are_judged_again() {
     let course = verified_course();
     assert_eq!(judged(&course, &[]), 0);
     // These edits can't affect a verdict.
@@ -91,8 +90,7 @@ fn slow_only_targets_affected_by_a_change_are_judged_again() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_record_does_not_replace_judging_and_is_written_the_same_again() {
+fn a_record_does_not_replace_judging_and_is_written_the_same_again() {
     let course = verified_course();
     let record = read(&course, RECORD);
 
@@ -104,8 +102,7 @@ fn slow_a_record_does_not_replace_judging_and_is_written_the_same_again() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_record_is_outdated_only_if_the_exercise_itself_changes() {
+fn a_record_is_outdated_only_if_the_exercise_itself_changes() {
     let course = verified_course();
     course.change("one", "exercise.toml", "Look at what", "Look again at what");
     course.change("one", "solution/wrong/same.diff", "why: a", "why: so a");
@@ -148,8 +145,7 @@ fn slow_a_record_is_outdated_only_if_the_exercise_itself_changes() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_edit_that_keeps_the_outcomes_rewrites_only_the_hash_of_the_files() {
+fn an_edit_that_keeps_the_outcomes_rewrites_only_the_hash_of_the_files() {
     let course = verified_course();
     let before = read(&course, RECORD);
     course.change(
@@ -181,8 +177,7 @@ fn slow_an_edit_that_keeps_the_outcomes_rewrites_only_the_hash_of_the_files() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_failures_that_differ_from_the_record_are_reported_and_recorded_again() {
+fn failures_that_differ_from_the_record_are_reported_and_recorded_again() {
     let course = verified_course();
     let record = read(&course, RECORD);
     let first_test = "square = { negative_numbers_stay_negative = \"";
@@ -213,8 +208,7 @@ fn course_that_fails_with(message: &str, settings: &str) -> Course {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_message_that_differs_in_every_run_neither_fails_nor_is_rewritten() {
+fn a_message_that_differs_in_every_run_neither_fails_nor_is_rewritten() {
     let course = course_that_fails_with(r#""at {:?}", std::time::SystemTime::now()"#, "");
     judged(&course, &["--write"]);
     let record = read(&course, RECORD);
@@ -225,8 +219,7 @@ fn slow_a_message_that_differs_in_every_run_neither_fails_nor_is_rewritten() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_varying_exercise_tolerates_other_messages_and_additional_failures() {
+fn a_varying_exercise_tolerates_other_messages_and_additional_failures() {
     let random = r#""at {:?}", std::time::SystemTime::now()"#;
     let course = course_that_fails_with(random, "varies = true\n");
     judged(&course, &["--write"]);
@@ -243,8 +236,7 @@ fn slow_a_varying_exercise_tolerates_other_messages_and_additional_failures() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_record_with_findings_stays_outdated() {
+fn a_record_with_findings_stays_outdated() {
     let mut files = exercise("one");
     replace_once(
         &mut files,
@@ -262,8 +254,7 @@ fn slow_a_record_with_findings_stays_outdated() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_the_solutions_can_be_judged_on_their_own() {
+fn the_solutions_can_be_judged_on_their_own() {
     let course = verified_course();
     assert_eq!(judged(&course, &["--solutions"]), 1, "with cached results");
     course.clear_cache();
@@ -278,8 +269,7 @@ fn slow_the_solutions_can_be_judged_on_their_own() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_each_seed_selects_its_own_sample_of_wrong_answers() {
+fn each_seed_selects_its_own_sample_of_wrong_answers() {
     let course = verified_course();
     let names = ["plus_two", "same", "square"];
     // Every wrong answer now differs from the record, so the finding names the one that is judged.
@@ -306,8 +296,7 @@ fn slow_each_seed_selects_its_own_sample_of_wrong_answers() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_full_run_checks_cargo_parity_everywhere_and_records_its_date() {
+fn a_full_run_checks_cargo_parity_everywhere_and_records_its_date() {
     let course = verified_course();
     let record = read(&course, RECORD);
     let compared_with_cargo = || {
@@ -330,8 +319,7 @@ fn slow_a_full_run_checks_cargo_parity_everywhere_and_records_its_date() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_full_run_resumes_until_it_completes_without_findings() {
+fn a_full_run_resumes_until_it_completes_without_findings() {
     let course = verified_course();
     let dated = || course.path("solutions/full_run.toml").exists();
     // A full run is incomplete without the cargo parity check.
@@ -352,8 +340,7 @@ fn slow_a_full_run_resumes_until_it_completes_without_findings() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_solution_may_omit_the_problem_statement_and_diffs_still_apply() {
+fn a_solution_may_omit_the_problem_statement_and_diffs_still_apply() {
     let mut files = exercise("one");
     let solution = files.get_mut("solution/one.rs").unwrap();
     *solution = solution.replace(HEADER, "").trim_start().to_string();
@@ -366,8 +353,7 @@ fn slow_a_solution_may_omit_the_problem_statement_and_diffs_still_apply() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_tests_that_break_when_a_learner_shadows_a_name_are_reported() {
+fn tests_that_break_when_a_learner_shadows_a_name_are_reported() {
     let with = |from: &str, to: &str| {
         let mut files = exercise("one");
         replace_once(&mut files, "tests.rs", "use super::*;", from);
@@ -385,8 +371,7 @@ fn slow_tests_that_break_when_a_learner_shadows_a_name_are_reported() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_an_edited_solution_becomes_a_judged_wrong_answer() {
+fn an_edited_solution_becomes_a_judged_wrong_answer() {
     let course = verified_course();
     let run = |args: &[&str]| {
         let output = super::fixture::backlings(

@@ -47,8 +47,7 @@ fn verdicts_are_unchanged() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_verdicts_for_abnormal_exits_are_unchanged() {
+fn verdicts_for_abnormal_exits_are_unchanged() {
     assert_verdicts(ABNORMAL_EXITS);
 }
 

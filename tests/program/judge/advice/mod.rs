@@ -87,25 +87,24 @@ fn learner(language: &str) -> TestProject {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_advice_examples_in_rust_get_their_remedies() {
+fn advice_examples_in_rust_get_their_remedies() {
     check_examples(&learner("rust"), Workspace::Rust);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_advice_examples_in_python_sql_and_jq_get_their_remedies() {
     check_examples(&learner("python"), Workspace::Python);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_advice_examples_in_go_get_their_remedies() {
     check_examples(&learner("go"), Workspace::Go);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_advice_examples_with_axum_get_their_remedies() {
     let project = learner("rust");
     let manifest = project.workspace().join("projects/conduit/Cargo.toml");
@@ -118,7 +117,7 @@ fn deep_advice_examples_with_axum_get_their_remedies() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_advice_examples_with_fastapi_get_their_remedies() {
     const REQUIREMENTS: &str = "\
 alembic==1.20.1

@@ -4,7 +4,7 @@ use crate::support::installers::keep_dependencies;
 use crate::support::{TestProject, stdout, write};
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_typed_text_is_never_silently_ignored() {
     let (project, course) = (
         TestProject::course(&[]),

@@ -9,8 +9,7 @@ use crate::support::pty::Terminal;
 use crate::support::{skip, write};
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_vet_advises_after_a_pass() {
+fn go_vet_advises_after_a_pass() {
     if let Err(error) = GoToolchain::find(Path::new(".")) {
         return skip("a Go test", error.what);
     }

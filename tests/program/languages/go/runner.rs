@@ -1,4 +1,4 @@
-//! Tests the verdicts of Go exercises. They are in the slow tier, because a cold cache takes a minute.
+//! Tests the verdicts of Go exercises. With a cold cache, the first one takes a minute.
 
 use std::fs;
 use std::path::Path;
@@ -29,8 +29,7 @@ fn learner() -> Option<(TestProject, GoToolchain)> {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_failures_show_the_learners_lines() {
+fn go_failures_show_the_learners_lines() {
     let Some((project, _)) = learner() else {
         return;
     };
@@ -91,8 +90,7 @@ fn slow_go_failures_show_the_learners_lines() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_errors_name_the_learners_file_that_causes_them() {
+fn go_errors_name_the_learners_file_that_causes_them() {
     let Some((project, _)) = learner() else {
         return;
     };
@@ -120,8 +118,7 @@ fn slow_go_errors_name_the_learners_file_that_causes_them() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_settings_and_stray_files_do_not_affect_a_correct_answer() {
+fn go_settings_and_stray_files_do_not_affect_a_correct_answer() {
     let Some((project, _)) = learner() else {
         return;
     };
@@ -159,9 +156,8 @@ fn slow_go_settings_and_stray_files_do_not_affect_a_correct_answer() {
 }
 
 #[test]
-#[ignore = "slow tier"]
 #[cfg(target_os = "linux")]
-fn slow_go_needs_neither_rust_nor_a_c_compiler() {
+fn go_needs_neither_rust_nor_a_c_compiler() {
     let Some((project, go)) = learner() else {
         return;
     };
@@ -180,8 +176,7 @@ fn slow_go_needs_neither_rust_nor_a_c_compiler() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_is_checked_watched_exported_and_graded() {
+fn go_is_checked_watched_exported_and_graded() {
     let Some((project, go)) = learner() else {
         return;
     };
@@ -218,8 +213,7 @@ fn slow_go_is_checked_watched_exported_and_graded() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_watch_mode_ends_a_run_with_the_first_part_that_fails() {
+fn go_watch_mode_ends_a_run_with_the_first_part_that_fails() {
     let Some((project, _)) = learner() else {
         return;
     };
@@ -241,8 +235,7 @@ fn slow_go_watch_mode_ends_a_run_with_the_first_part_that_fails() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_go_watch_mode_runs_the_learners_main() {
+fn go_watch_mode_runs_the_learners_main() {
     let Some((project, _)) = learner() else {
         return;
     };
@@ -258,8 +251,7 @@ fn slow_go_watch_mode_runs_the_learners_main() {
 
 #[test]
 #[cfg(target_os = "linux")]
-#[ignore = "slow tier"]
-fn slow_a_go_answer_cannot_write_outside_its_temporary_directory() {
+fn a_go_answer_cannot_write_outside_its_temporary_directory() {
     if crate::support::sandbox::skip_without(&[backlings_base::supervise::Protection::Files]) {
         return;
     }

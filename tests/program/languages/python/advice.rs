@@ -50,7 +50,7 @@ fn a_pass_does_not_wait_for_the_linter() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_ruff_advises_a_learner_and_has_nothing_to_say_about_the_solutions() {
     let bin = install(&[RUFF]);
     let project = course();

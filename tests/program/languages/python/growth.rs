@@ -15,7 +15,7 @@ class Tests(TestCase):
 "#;
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_fails_for_growth_only_if_a_second_attempt_confirms_it() {
     let project = course();
     write(
@@ -46,7 +46,7 @@ fn deep_python_fails_for_growth_only_if_a_second_attempt_confirms_it() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_allows_a_large_input_more_time() {
     let project = course();
     let tests = r#"from practice import Problem, TestCase
@@ -75,7 +75,7 @@ class Tests(TestCase):
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_passes_for_growth_if_the_small_inputs_measure_zero() {
     let project = course();
     let stopped_clock = "import time\n\ntime.perf_counter = lambda: 0.0\n";

@@ -39,7 +39,7 @@ fn fill_in(project: &TestProject, problem: &str, body: &str) -> PathBuf {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_has_the_usual_streams_threads_and_names() {
     let project = workspace();
     for setup in [
@@ -72,7 +72,7 @@ fn deep_python_has_the_usual_streams_threads_and_names() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_says_when_an_earlier_call_left_state_behind() {
     let project = workspace();
     let says_so = |body: &str| {
@@ -87,7 +87,7 @@ fn deep_python_says_when_an_earlier_call_left_state_behind() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_runs_on_a_restricted_machine() {
     let project = workspace();
     write(&own_file(&project), &answer("return 2 * n"));
@@ -121,7 +121,7 @@ fn deep_python_runs_on_a_restricted_machine() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_stub_is_an_ordinary_script() {
     let project = official_workspace();
     let body = "seen: DefaultDict[int, List[int]] = defaultdict(list)
@@ -146,7 +146,7 @@ return [bisect_left(nums, target), len(seen), gcd(4, 6), TreeNode(7).val]";
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_interpreters_agree_on_verdicts() {
     let project = official_workspace();
     let cases = [
@@ -222,7 +222,7 @@ for row in matrix: row.reverse()",
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_interrupts_a_call_that_loads_the_answer_again() {
     let answer = "import os, time
 class Solution:
@@ -250,7 +250,7 @@ class Tests(TestCase):
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_writes_the_shared_examples_of_events() {
     const SCRIPT: &str = r#"from practice_events import begin_test, report
 begin_test("tests::sums")
@@ -277,7 +277,7 @@ report(input="a list of 3 numbers")
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_notes_only_accidental_redefinitions() {
     const CODE: &str = "class Solution: pass
 class Solution:
@@ -311,8 +311,7 @@ if True:
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_python_watch_mode_ends_a_run_with_the_first_part_that_fails() {
+fn python_watch_mode_ends_a_run_with_the_first_part_that_fails() {
     if let Err(error) = Python::find(Path::new(".")) {
         return skip("a Python test", error.what);
     }
@@ -335,8 +334,7 @@ fn slow_python_watch_mode_ends_a_run_with_the_first_part_that_fails() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_python_failures_show_their_cause_and_line() {
+fn python_failures_show_their_cause_and_line() {
     if let Err(error) = Python::find(Path::new(".")) {
         return skip("a Python test", error.what);
     }
@@ -389,8 +387,7 @@ fn slow_python_failures_show_their_cause_and_line() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_python_watch_mode_runs_a_main_block_once_it_differs_from_the_stubs() {
+fn python_watch_mode_runs_a_main_block_once_it_differs_from_the_stubs() {
     if let Err(error) = Python::find(Path::new(".")) {
         return skip("a Python test", error.what);
     }
@@ -419,8 +416,7 @@ fn slow_python_watch_mode_runs_a_main_block_once_it_differs_from_the_stubs() {
 
 #[test]
 #[cfg(target_os = "linux")]
-#[ignore = "slow tier"]
-fn slow_a_python_answer_cannot_write_outside_its_temporary_directory() {
+fn a_python_answer_cannot_write_outside_its_temporary_directory() {
     use backlings_base::supervise::Protection;
 
     if Python::find(Path::new(".")).is_err() {

@@ -17,7 +17,7 @@ fn assert_succeeds(dir: &Path, program: &str, args: &[&str]) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_runs_without_backlings_in_a_minimal_workspace_and_its_export() {
     let project = course();
     project.init(&["--minimal", "--language", "python"]);

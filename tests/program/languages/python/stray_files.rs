@@ -85,7 +85,7 @@ fn a_new_import_in_the_stub_updates_only_untouched_answers() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_python_ignores_stray_files_or_names_them() {
     let project = super::workspace();
     add_files(&project);

@@ -38,7 +38,7 @@ fn install_playwright() -> String {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_chat_page_talks_to_a_tcp_client() {
     let (bin, project, stage) = (install_playwright(), workspace(), "chat_websocket");
     project.succeed(&["solution", stage, "--spoil", "--take", "--language=python"]);
@@ -62,7 +62,7 @@ fn deep_chat_page_talks_to_a_tcp_client() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_web_client_works_with_an_early_and_a_complete_service() {
     let bin = install_playwright();
     let project = workspace();
@@ -81,7 +81,7 @@ fn deep_web_client_works_with_an_early_and_a_complete_service() {
 
 /// `BACKLINGS_PASTE_STAGES` is a regular expression that selects the stages.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_pasted_commands_work_against_the_references() {
     let stages = std::env::var("BACKLINGS_PASTE_STAGES");
     let stages = stages.unwrap_or("(conduit|chat|httpd|respd|gateway)_.*".into());
@@ -103,7 +103,7 @@ fn deep_pasted_commands_work_against_the_references() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_killed_replica_drops_requests_until_its_lease_expires() {
     let stage = "conduit_gateway";
     let project = workspace();
@@ -129,7 +129,7 @@ fn deep_killed_replica_drops_requests_until_its_lease_expires() {
 
 /// The command that reproduces a failed test of the worker sets `ROLE`.
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_worker_role_gives_the_main_port_to_the_worker() {
     let stage = "conduit_outbox";
     let project = workspace();
@@ -151,7 +151,7 @@ fn deep_worker_role_gives_the_main_port_to_the_worker() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_monitoring_pages_for_an_outage_and_resolves() {
     let stage = "conduit_metrics";
     let project = workspace();

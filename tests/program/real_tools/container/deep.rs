@@ -44,7 +44,7 @@ fn write_dockerfile(project: &TestProject, last_line: &str) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_podman_checks_a_container_and_leaves_everything_as_it_was() {
     let project = project();
     shell(&project, SETUP);

@@ -137,8 +137,7 @@ impl Machine {
 const NEW_PLAN: [&str; 5] = ["plan", "--until", "2025-06-30", "--hours", "10"];
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_plans_and_schedules_are_the_same_after_the_clock_was_wrong() {
+fn plans_and_schedules_are_the_same_after_the_clock_was_wrong() {
     let machine = Machine::official();
     machine.run(&["roadmap", "--hours", "8"]);
     machine.run(&NEW_PLAN);
@@ -161,8 +160,7 @@ fn slow_plans_and_schedules_are_the_same_after_the_clock_was_wrong() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_a_plan_that_was_created_with_the_clock_ahead_starts_today() {
+fn a_plan_that_was_created_with_the_clock_ahead_starts_today() {
     let machine = Machine::official();
     machine.set_clock(10 * DAY);
     machine.run(&NEW_PLAN);
@@ -206,8 +204,7 @@ fn an_interview_continues_after_the_clock_was_set_back() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_watch_mode_keeps_the_time_through_a_sleep_and_a_jump_back() {
+fn watch_mode_keeps_the_time_through_a_sleep_and_a_jump_back() {
     let machine = Machine::new(project());
     let name = machine.start_interview();
     machine.set_clock(30 * MINUTE);
@@ -305,8 +302,7 @@ fn reviews_and_the_streak_survive_a_pass_with_the_clock_ahead() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_restore_brings_back_the_latest_code_after_the_clock_was_set_back() {
+fn restore_brings_back_the_latest_code_after_the_clock_was_set_back() {
     let machine = Machine::new(project());
     let project = &machine.project;
     machine.set_clock(2 * HOUR);

@@ -51,8 +51,7 @@ fn nothing_is_written_while_another_process_holds_the_lock() {
 }
 
 #[test]
-#[ignore = "slow tier"]
-fn slow_corrupted_interview_files_are_reported_and_restored() {
+fn corrupted_interview_files_are_reported_and_restored() {
     let project = project();
     project.succeed(&["mock", "design", "notes"]);
     project.succeed(&["mock", "end"]);

@@ -17,6 +17,10 @@ fn the_command_names_every_target_that_cargo_test_leaves_out() {
     assert_eq!(COMMAND, expected);
 
     // Unlike `eprintln!`, this isn't captured by the test harness.
-    let note = format!("\nnote: this is the quick suite. Run the extended suite with `{COMMAND}`.");
-    let _ = writeln!(std::io::stderr(), "{note}");
+    let _ = writeln!(
+        std::io::stderr(),
+        "\nnote: this is the quick suite. It leaves out most tests of the binary, which \
+         `{COMMAND}` runs,\nand the tests that need outside tools or crates, including most of \
+         the kit's. CONTRIBUTING.md describes the suites."
+    );
 }
