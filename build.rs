@@ -1,5 +1,7 @@
 //! Embeds the official course in the executable, in the format that `backlings_course::Embedded`
 //! reads. Two binary files compile much faster than thousands of `include_bytes!` or a large array.
+//!
+//! Only this package embeds it, so editing a chapter recompiles nothing in `crates`.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};

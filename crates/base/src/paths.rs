@@ -3,6 +3,8 @@
 //!
 //! JSON and stored files spell a path from the workspace's root. From a clone, the same path would
 //! lead to the course's source instead of the learner's file.
+//!
+//! Pass a workspace path through [`shown`] when you build the message.
 
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::sync::OnceLock;

@@ -1,4 +1,13 @@
-//! Chooses the one piece of advice that a verdict gets. ARCHITECTURE.md states the order.
+//! Chooses the one piece of advice that a verdict gets.
+//!
+//! A failure's own error and line always show. The advice is the first of these that applies:
+//!
+//! 1. A certain cause: a compiler error in the tests, a blocked write, or what a rerun proved, such as a
+//!    print that exceeds a limit.
+//! 2. A likely mistake, from a wrong answer's results or from a symptom that the code confirms.
+//! 3. A rule about the reported error, or a denial that may be a blocked write.
+//! 4. A possible mistake, unless the service crashed on a known line.
+//! 5. A suspicious pattern in the source, which may have nothing to do with the failure.
 
 use backlings_course::advice::{Rank, Remedy};
 

@@ -1,5 +1,9 @@
 //! Grades student submissions against the course's tests. A class can be split into partitions that
 //! are graded separately, resumed after an interruption, and merged.
+//!
+//! Submissions are untrusted. Their links aren't followed, their text is escaped, and their code runs
+//! in the sandbox of `judge::context::untrusted`. A pass needs a receipt from each test. The judge adds
+//! the code that writes those, because a course may have an older kit.
 
 mod answer;
 mod class;

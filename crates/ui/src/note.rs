@@ -1,4 +1,7 @@
 //! Words the notes of the lower layers, with a key for watch mode and a command for everyone else.
+//!
+//! `workspace` and the layers below it never tell the learner to press a key. They return a note
+//! instead.
 
 use backlings_base::paths;
 use backlings_base::text::count;

@@ -2,6 +2,9 @@
 //!
 //! A thread polls for that, because a build may be running while the caller is blocked, for
 //! example on a terminal editor.
+//!
+//! From then on, nothing more may be written, so code that runs in the background creates directories
+//! with `base::fs_util`.
 
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, RecvTimeoutError, Sender};

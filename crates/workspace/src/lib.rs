@@ -1,8 +1,9 @@
 //! Finds, creates and modifies the learner's workspace. Every change that backlings makes to it
 //! goes through this crate.
 //!
-//! [`Workspace`], [`WorkingCopy`] and [`Context`] say where things are. Each public module does one
-//! job with them, and `tests/repository/architecture.rs` lists which modules may use which.
+//! [`Workspace`], [`WorkingCopy`] and [`Context`] say where things are, and each is implemented in one
+//! file. Each public module does one job with them, and `tests/repository/architecture.rs` lists which
+//! modules may use which.
 
 pub mod answers;
 pub mod export;

@@ -1,4 +1,8 @@
 //! Keeps what Git carries in step with the saved code and the tickets, which it ignores.
+//!
+//! Git tracks no new plain copy of a learner's file. Before and after each command, this module packs
+//! the snapshots, the stages' starts and the work on tickets into `.backlings/packed`, and unpacks what
+//! Git has brought.
 
 use backlings_course::Course;
 use backlings_progress::Store;

@@ -1,4 +1,10 @@
 //! An exercise: the metadata that every kind has, and its [kind](ExerciseKind).
+//!
+//! Each version of an exercise is an `Exercise` with the same name, so a pass counts in every language.
+//! Opening a workspace selects the learner's versions, and most code sees only those.
+//!
+//! If you add a kind, the compiler finds the matches on `ExerciseKind`, but not the calls of
+//! `is_stage`, `is_ticket` and `is_incident`.
 
 pub mod causes;
 pub(crate) mod complexity;

@@ -2,6 +2,8 @@
 //!
 //! Each runtime's file parses that runtime's formats. All of them see every log, because a project
 //! doesn't have to say which language it is in.
+//!
+//! The kit quotes a service's log and stacks unchanged, and only `ui::verdict` fits them to the screen.
 
 mod error;
 pub(crate) mod exercise;

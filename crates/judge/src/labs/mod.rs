@@ -3,6 +3,11 @@
 //! A test run leases a server for its exclusive use, so parallel runs never share one. Before a
 //! server is used again, whatever the previous run left behind is removed. Until then, the learner
 //! can inspect it.
+//!
+//! Each server and operations tool is defined here once, for the labs, `--real` and `serve`. A lab's
+//! tests get the tools' paths, and only run them through `kit/labs/tool-runner`. That crate reports a
+//! program that is killed or crashes, and `external::outage` turns the report into an environment
+//! error, as it does for a server.
 
 mod client;
 mod installation;

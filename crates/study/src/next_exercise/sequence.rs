@@ -1,4 +1,7 @@
 //! The learner's sequence: what comes next, what blocks it and how much is done.
+//!
+//! Watch mode, the commands and the reports all ask [`Sequence`], as they ask `PassedParts` for the
+//! current part. The model test in `watch::tests` checks that they agree.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ops::Range;

@@ -1,4 +1,8 @@
 //! Ranks the rows of a verdict, so that the least useful ones are cut first.
+//!
+//! Evidence is whole, absent or marked as cut, and the decisive piece, such as the values that differ,
+//! is kept longest. An input table is never cut. The screen and the keys `f` and `o` share the order of
+//! `diagnosis::failure_order`.
 
 use backlings_base::text::{self, count};
 use console::strip_ansi_codes;

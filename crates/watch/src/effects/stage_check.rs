@@ -3,6 +3,8 @@
 //!
 //! The progress says which stages are waiting, and with which code. A check runs whenever suitable code
 //! is on disk, so a restart, an `undo` or another terminal needs no special handling.
+//!
+//! A check during which the project was edited has no result, even if the edit was undone.
 
 use std::collections::HashMap;
 use std::sync::Arc;

@@ -1,4 +1,7 @@
 //! Records verdicts in the progress store. This module decides which ones count, for every command.
+//!
+//! `Verdict::counts` says whether a verdict can count at all. Watch mode's recheck at the end of a
+//! roadmap stores no attempts, and only reopens an exercise for a failure that counts.
 
 use std::time::Duration;
 

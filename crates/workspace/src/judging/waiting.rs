@@ -1,4 +1,8 @@
 //! Decides when a stage or a ticket that has passed its own tests can get the rest of them.
+//!
+//! A stage is never checked with code that may be a later stage's half-written work, and a ticket never
+//! with other code that Git has checked out. Whose work a stage is gets decided when its own tests
+//! pass, so a solution that the learner takes afterward doesn't change that.
 
 use backlings_course::{Course, Exercise};
 use backlings_judge::{Sources, unavailable};

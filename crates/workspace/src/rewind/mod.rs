@@ -1,5 +1,7 @@
 //! Goes back to earlier code, for `reset`, `restore`, `undo` and `redo`, and at the start of a review or a
 //! mock interview.
+//!
+//! [`Losses`] says what a reset removes. Resetting a part never removes a pass.
 
 mod code_id;
 mod damage;

@@ -1,5 +1,9 @@
 //! Creates a workspace, installs exercises in it, and configures it for cargo, Go, Python and
 //! editors.
+//!
+//! An exercise is installed if it has base copies, so one that was never installed differs from one
+//! that was deleted. Whatever opens an exercise calls [`install_version`], and [`install_roadmap`] adds
+//! what the learner's choices require. Installed files are renamed into place, and aren't synced.
 
 mod assistants;
 mod cargo;

@@ -1,4 +1,8 @@
 //! Updates a workspace to a newer course without losing the learner's work.
+//!
+//! New code is never merged into code that the learner has edited, so an exercise's tests must stay
+//! compatible with its released function signatures. An older course never overwrites the files of a
+//! newer one.
 
 mod relocate_course;
 mod renames;

@@ -1,5 +1,8 @@
 //! The records that `dev check --write` generates. One file holds the records of all of an
 //! exercise's variants.
+//!
+//! No key in a record depends on the kit or the compiler. Such keys belong in the local cache of `dev
+//! check`.
 
 mod format;
 mod legacy;

@@ -1,6 +1,8 @@
 //! The commands that install the labs' servers and the real tools. backlings only prints them.
 //!
 //! They need no root and start no service. Each package has its own environment, so none depends on another.
+//!
+//! `versions.txt` is the one list of versions, which `tools/setup` also reads.
 
 pub(crate) mod directory;
 mod platform;

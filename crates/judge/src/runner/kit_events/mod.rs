@@ -1,6 +1,7 @@
 //! Reads the typed events that the kit appends to a file. `docs/reference/events.md` defines them.
 //!
-//! The learner's code can write to that file too, so everything that is kept of it has a limit.
+//! The learner's code can write to that file too, so everything that is kept of it has a limit, and
+//! no event decides whether a test passes.
 
 mod failures;
 mod sections;
