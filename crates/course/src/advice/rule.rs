@@ -1,4 +1,22 @@
-//! One rule of the course's advice, and when it matches.
+//! One rule of the course's advice, and when it matches. The fields of [`Rule`] are the keys of a
+//! `[[rule]]` in `course/advice`.
+//!
+//! The *error* is a compiler error's first line, or a failure's message or exception. Its *details*
+//! are the whole report, including a service's log and a test's output. The search in both ignores
+//! case, and `...` in a phrase stands for anything. In `error`, `details` and `failing_line`, `$1`
+//! stands for the first group of `pattern`, which only works together with `code`.
+//!
+//! Comments in the learner's code never count. A match of `code`, `failing_line` or `pattern` must
+//! consist of whole names, and start outside strings.
+//!
+//! A compiler error only gets rules of the default [`Rank`], which is `error`. Choose `pattern` if
+//! the conditions on the failure hold for almost any wrong result. The remedy of a `likely` or
+//! `possible` rule appears as a "Likely cause" or a "Possible cause".
+//!
+//! Every rule needs an `example` for one of the templates in
+//! `tests/program/judge/advice/templates.toml`, unless it has a `mistake`, in which case it is
+//! tested in `tests/program/projects`. A rule with `code` or `without_code` also needs a
+//! `counterexample`.
 
 use std::collections::BTreeMap;
 
@@ -54,13 +72,14 @@ pub struct Rule {
     /// None of these phrases may be in the learner's code, even in a string or as part of a name.
     #[serde(default)]
     pub(crate) without_code: Vec<String>,
+    /// Whether the rule only applies in projects.
     #[serde(default)]
     projects_only: bool,
     /// A project's tests must have run out of time, with this environment variable set.
     timed_out_with: Option<String>,
-    /// What to do, and then why.
+    /// What to do, and then why, in at most 170 characters.
     pub remedy: String,
-    /// The ID of a project's chapter that says more.
+    /// The ID of the chapter that says more about a compiler error in a project.
     pub chapter: Option<String>,
     /// Code that triggers the rule, by the name of the template that the tests put it in.
     #[serde(default)]

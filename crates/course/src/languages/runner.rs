@@ -1,4 +1,24 @@
 //! The toolchains that can run an exercise's tests, and each one's conventions.
+//!
+//! # Adding a runner
+//!
+//! Add a variant to [`Runner`] and to [`Runner::ALL`], and use Go's implementation as the model.
+//! Compiler errors then lead you to most of the work, including a test driver that sends the events
+//! of `judge::languages::driver`. They don't lead you to these:
+//!
+//! - `kit` needs the helpers that the language's tests share.
+//! - `base::syntax` needs the syntax of its comments, strings and problem statements.
+//! - `dev::scaffold::exercise` needs a template for `dev new`.
+//! - `dev::check::verify::command_parity` compares the judge with the language's own test command.
+//! - `Signature::of` in `grade::answer::text` recognizes a renamed submission by its contents.
+//! - `is_neutral_stub` in `workspace::files::base_copies` needs the placeholder that identifies a
+//!   mock interview's stub.
+//! - `judge::sources::formatting` recognizes a stub that has only been reformatted.
+//! - `src/doctor` needs a test of the toolchain.
+//!
+//! Finally, `Language::coverage` declares whether the language has every coding problem, and
+//! whether it has the system design exercises. If it doesn't declare every problem,
+//! `study::problem_language` finds the ones that it has in the course.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 

@@ -1,5 +1,10 @@
 //! Decides whether a wrong answer's hint can be true of the learner's code. Two mistakes may fail the
 //! same tests with the same messages, so the failures alone don't settle that.
+//!
+//! The comparison ignores case, whitespace and comments, and required text has to match whole names
+//! if it does in the wrong answer. It covers the files that the diff changes and, in a project, all
+//! source files. If several wrong answers share a hint, the code only has to meet the conditions of
+//! one of them.
 
 use backlings_base::syntax::{Code, Syntax};
 use backlings_base::text::{is_word_break, one_line};

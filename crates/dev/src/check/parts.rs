@@ -2,6 +2,9 @@
 //!
 //! Each commit must pass its part and the earlier ones. Each part must also ask for something: in at
 //! least one language, the code that it starts from fails it.
+//!
+//! Regression and soak tests don't run. Passes are cached until the code or the tests change, and
+//! aren't part of the verification record.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;

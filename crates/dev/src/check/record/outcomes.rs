@@ -1,4 +1,7 @@
 //! Compares the outcome of the stub or a wrong answer with the recorded one.
+//!
+//! A new message only counts if five runs in a row print it, because some differ by chance. With
+//! `varies = true`, messages never count.
 
 use std::fmt;
 

@@ -1,5 +1,19 @@
-//! Hashes whatever can affect a verdict in an exercise's own directories. Anything shared,
-//! such as the kit or an earlier stage, is left out.
+//! Hashes whatever can affect a verdict in an exercise's own directories. A verification record is
+//! outdated when this hash changes. It leaves out the following:
+//!
+//! - Comments and formatting in Rust, and blank lines and whole-line comments in Python and Go,
+//!   except for directives such as `//go:build`.
+//! - A diff's context lines, and how a stage is divided into commits. Every diff must still apply.
+//! - Hints, titles, parts, `why:` lines, afterwords, a stage's README and line endings.
+//! - A stage's optional patches, unless its tests name a `.diff` file.
+//! - A stage's reference in another language than the project's default, unless the stage has a
+//!   wrong answer in that language.
+//! - Anything shared, such as the kit, an earlier stage or the compiler.
+//!
+//! Every character counts in other files, in a Python docstring, and in a source that a test may
+//! read as text. That is a source in `data`, in another language than the tests, or whose name the
+//! tests have in quotes. If a Python or Go test reads files, for example with `inspect.getsource`
+//! or `//go:embed`, it is every source.
 
 use std::collections::BTreeSet;
 

@@ -3,6 +3,9 @@
 //! All exercises share one workspace and run in batches. Each round writes the next case of
 //! every exercise in the batch and tests them all with a single cargo invocation, which is several
 //! times faster than starting cargo for each case.
+//!
+//! `--sample` without `--write` reuses the judge's builds, so it can't notice that a group relies
+//! on another group's features.
 
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
