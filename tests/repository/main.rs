@@ -7,6 +7,7 @@
 
 mod architecture;
 mod command_line;
+mod commands_page;
 mod course;
 mod course_pages;
 #[cfg(target_os = "linux")]
@@ -23,7 +24,6 @@ mod kit;
 mod kit_layout;
 mod maps;
 mod markers;
-mod options_page;
 #[cfg(unix)]
 mod package;
 #[cfg(unix)]

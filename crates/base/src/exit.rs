@@ -1,4 +1,4 @@
-//! Process exit codes, as documented in `--help` and `docs/reference/commands.md`.
+//! Process exit codes, as documented in `--help` and `docs/reference/scripting.md`.
 
 /// The exit status of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Crash-safe storage of the learner's progress in the `.backlings` directory, whose files
-//! `docs/history.md` describes. This crate identifies exercises only by name and directory, and never
-//! loads the course.
+//! `docs/reference/progress-format.md` describes. This crate identifies exercises only by name and
+//! directory, and never loads the course.
 //!
 //! Each module uses only those below it:
 //!

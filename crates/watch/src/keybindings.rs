@@ -193,7 +193,7 @@ mod tests {
 
     #[test]
     fn the_docs_mention_every_key() {
-        let docs = include_str!("../../../docs/reference/commands.md");
+        let docs = include_str!("../../../docs/reference/keys-and-filters.md");
         let main = bindings().flat_map(|binding| binding.keys);
         let missing: BTreeSet<String> = main
             .map(|&key| name(key))
@@ -202,7 +202,7 @@ mod tests {
             .collect();
         assert!(
             missing.is_empty(),
-            "docs/reference/commands.md doesn't mention {missing:?}"
+            "docs/reference/keys-and-filters.md doesn't mention {missing:?}"
         );
     }
 

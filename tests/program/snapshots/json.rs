@@ -68,7 +68,7 @@ fn every_command_that_prints_json_has_a_snapshot() {
 #[test]
 fn the_examples_in_the_manual_have_only_keys_from_the_snapshots() {
     let read = |path: &str| fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path));
-    let page = read("docs/reference/json.md").unwrap();
+    let page = read("docs/reference/scripting.md").unwrap();
     let chunks = Vec::from_iter(page.split("```json"));
     assert!(chunks.len() > 1, "the page has no examples");
     for (before, rest) in chunks.iter().zip(&chunks[1..]) {

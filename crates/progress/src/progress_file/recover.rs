@@ -1,7 +1,14 @@
 //! Loads progress from disk, recovering from interrupted writes, corrupted files and merges.
 //!
-//! The history is the source of the progress, and `progress.toml` saves replaying it. If the two don't
-//! fit together, the history is replayed, and whatever only the file has is added to the result.
+//! The history is the source of the progress, and `progress.toml` saves replaying it. The history wins,
+//! except for changes that only the file has:
+//!
+//! | If `progress.toml` is | backlings |
+//! | --- | --- |
+//! | As backlings wrote it, and the history hasn't branched since | Starts from it, and applies the newer records. |
+//! | Edited by hand | Replays the history, and adds the edits. |
+//! | Merged by Git | Replays the history, and adds only the passes and the choices that releases up to 0.14 never logged. |
+//! | Missing or damaged | Replays the history, and adds what it can salvage from the file and its backup. |
 
 use std::io;
 use std::path::Path;

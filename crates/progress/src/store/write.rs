@@ -1,4 +1,8 @@
 //! Writes a transaction to the history, and then to the progress file.
+//!
+//! A change is written in this order: snapshot, history (which is synced), progress file (which is replaced
+//! atomically). Readers apply the history's newer lines, so a crash in the last step loses nothing, and a
+//! command succeeds even if that step fails, as on a full disk.
 
 use std::io;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Generates `docs/reference/options.md` from clap's definitions, and checks that it is current.
+//! Generates `docs/reference/commands.md` from clap's definitions, and checks that it is current.
 
 use std::{env, fs};
 
@@ -8,8 +8,8 @@ use clap::{Arg, Command, CommandFactory as _};
 
 use super::root;
 
-const PAGE: &str = "docs/reference/options.md";
-const REGENERATE: &str = "UPDATE_REFERENCE=1 cargo test --test repository options_page";
+const PAGE: &str = "docs/reference/commands.md";
+const REGENERATE: &str = "UPDATE_REFERENCE=1 cargo test --test repository commands_page";
 
 fn page() -> String {
     let mut program = Cli::command().disable_help_subcommand(true);
@@ -27,7 +27,7 @@ fn page() -> String {
 # Commands and options
 
 This page lists every command with its options, as `backlings help COMMAND` does.
-[Using the command line](commands.md) explains filters, keys and exit codes.
+[Keys and filters](keys-and-filters.md) and [exit codes](scripting.md#exit-codes) have their own pages.
 
 {links}
 
