@@ -1,6 +1,4 @@
 //! Collects the records of one write to the history.
-//!
-//! Every update takes a lock and rereads the state first, so two running instances don't overwrite each other.
 
 use serde_json::Value;
 
