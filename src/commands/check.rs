@@ -12,7 +12,7 @@ use backlings_study::labs::SkippedLabs;
 use backlings_study::note::Audience;
 use backlings_ui::status_line::StepLine;
 use backlings_ui::verdict::{self, View};
-use backlings_ui::{Mark, Style, Tone, output};
+use backlings_ui::{Mark, Style, Tone, note, output};
 use backlings_workspace::judging::{self, CheckResult, CheckSelection};
 use backlings_workspace::{Context, planning};
 use serde::Serialize;
@@ -164,8 +164,10 @@ fn print(
     let mut still_done = Vec::new();
     for (exercise, result) in selection.exercises.iter().zip(results) {
         if let CheckResult::Judged(_, recorded) = result {
-            for warning in &recorded.warnings {
-                output::note(format!("{}: {warning}", exercise.name));
+            let render = |it| note::render(it, Audience::CommandLine);
+            let reason = recorded.note.as_ref().map(render);
+            for text in reason.iter().chain(&recorded.warnings) {
+                output::note(format!("{}: {text}", exercise.name));
             }
         }
 

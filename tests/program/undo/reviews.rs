@@ -127,6 +127,16 @@ fn the_old_answer_is_not_reported_as_recorded() {
 }
 
 #[test]
+fn check_says_that_the_old_answer_has_ended_a_review() {
+    let project = ahead();
+    project.succeed(&["review", "one"]);
+    project.solve("one");
+
+    assert_has(&project.succeed(&["check", "one"]), "old answer");
+    assert_eq!(current(&project), "place");
+}
+
+#[test]
 fn the_solution_counts_during_a_review_but_not_before_it() {
     for (is_in_review, expected) in [(false, "easy"), (true, "again")] {
         let project = project();
