@@ -10,7 +10,6 @@ use anyhow::Context as _;
 use backlings_course::project::patch;
 use backlings_course::{Course, Exercise, File, WrongAnswer, WrongAnswerError};
 
-use super::scaffold::wrong_answer::text_of;
 pub use history::History;
 
 /// The outcome of rebasing one diff.
@@ -126,7 +125,10 @@ pub(crate) fn merge_files(
 
     let mut files = Vec::new();
     for name in names {
-        let text_in = |side: &[File]| side.iter().find(|it| it.name == *name).map(text_of);
+        let text_in = |side: &[File]| {
+            let file = side.iter().find(|it| it.name == *name)?;
+            Some(file.text().replace("\r\n", "\n"))
+        };
         let merged = match sides.map(text_in) {
             [base, changed, current] if changed == base || changed == current => current,
             [base, changed, current] if current == base => changed,

@@ -33,7 +33,10 @@ impl<'a> Draft<'a> {
             Some((stem, _)) if has_language => stem,
             _ => &name,
         };
-        if !is_name(stem) {
+        // A file that was added by hand may have any name, such as one with a hyphen.
+        let known_answers = course.wrong_answers(exercise)?;
+        let exists = known_answers.iter().any(|(known, _)| *known == name);
+        if !exists && !is_name(stem) {
             bail_usage!(
                 "invalid name \"{name}\": use lowercase letters, digits and underscores, \
                  starting with a letter"
@@ -81,7 +84,9 @@ impl<'a> Draft<'a> {
         for path in paths {
             let bytes = std::fs::read(path).with_context(|| path.display().to_string())?;
             let matches = |file: &&mut File| has_one_file || path.ends_with(&file.name);
-            let Some(file) = self.answer.iter_mut().find(matches) else {
+            // `db/main.go` also ends with `main.go`.
+            let candidates = self.answer.iter_mut().filter(matches);
+            let Some(file) = candidates.max_by_key(|file| file.name.len()) else {
                 let names: Vec<&str> = self.solution.iter().map(|file| &*file.name).collect();
                 let names = names.join(", ");
                 bail_usage!(
@@ -125,14 +130,7 @@ impl<'a> Draft<'a> {
     /// # Errors
     /// Fails if the diff is empty or cannot be written.
     pub fn write(&self, why: &str, hint: &str) -> anyhow::Result<()> {
-        let mut text = format!("why: {}\nhint: {}\n", one_line(why), one_line(hint));
-        for (key, code) in self.existing().iter().flat_map(WrongAnswer::conditions) {
-            text.push_str(&format!("{key}:{code}\n"));
-        }
-        for (old, new) in self.solution.iter().zip(&self.answer) {
-            text.push_str(&unified_diff(old, new));
-        }
-
+        let text = self.text(why, hint);
         match WrongAnswer::parse(&self.name, &text).and_then(|it| it.apply(&self.solution)) {
             Ok(_) => {}
             Err(WrongAnswerError::NoDiff) => bail_usage!(
@@ -144,14 +142,54 @@ impl<'a> Draft<'a> {
         let dir = self.course.bundle().dir().unwrap_or(Path::new("."));
         save(&dir.join(self.path()), text)
     }
+
+    fn text(&self, why: &str, hint: &str) -> String {
+        let mut text = format!("why: {}\nhint: {}\n", one_line(why), one_line(hint));
+        for (key, code) in self.existing().iter().flat_map(WrongAnswer::conditions) {
+            text.push_str(&format!("{key}:{code}\n"));
+        }
+        text + &patch::diff(&self.solution, &self.answer)
+    }
 }
 
-/// Returns the text of a file with LF line endings.
-pub(crate) fn text_of(file: &File) -> String {
-    file.text().replace("\r\n", "\n")
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-/// Returns the unified diff of one file, or an empty string if it is unchanged.
-fn unified_diff(old: &File, new: &File) -> String {
-    patch::diff(std::slice::from_ref(old), std::slice::from_ref(new))
+    #[test]
+    fn only_an_existing_wrong_answer_may_have_a_hyphen_in_its_name() {
+        let course = Course::in_repository();
+        let ticket = course.exercise("ticket_incomplete_download").unwrap();
+
+        let draft = Draft::new(&course, ticket, "downloads-anonymously").unwrap();
+        assert_ne!(draft.answer, draft.solution);
+        assert!(Draft::new(&course, ticket, "a-new-one").is_err());
+    }
+
+    #[test]
+    fn editing_a_wrong_answer_keeps_the_file_that_it_adds() {
+        let course = Course::in_repository();
+        let stage = course.exercise("conduit_feed").unwrap();
+        let draft = Draft::new(&course, stage, "duplicate_migration_number").unwrap();
+        assert!(draft.answer.len() > draft.solution.len());
+
+        let rewritten = WrongAnswer::parse(&draft.name, &draft.text("A why.", "A hint.")).unwrap();
+        assert_eq!(rewritten.apply(&draft.solution).unwrap(), draft.answer);
+    }
+
+    #[test]
+    fn an_edited_file_does_not_replace_its_namesake_in_a_parent_directory() {
+        let course = Course::in_repository();
+        let stage = course.exercise("conduit_health").unwrap();
+        let mut draft = Draft::new(&course, stage, "typo").unwrap();
+        draft.answer = vec![File::new("main.go", "a"), File::new("db/main.go", "b")];
+
+        let dir = tempfile::tempdir().unwrap();
+        let path = dir.path().join("db/main.go");
+        save(&path, "edited").unwrap();
+        draft.load_files(&[path]).unwrap();
+
+        let expected = [File::new("main.go", "a"), File::new("db/main.go", "edited")];
+        assert_eq!(draft.answer, expected);
+    }
 }
