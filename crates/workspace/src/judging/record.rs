@@ -1,7 +1,4 @@
-//! Records verdicts in the progress store. This module decides which ones count, for every command.
-//!
-//! `Verdict::counts` says whether a verdict can count at all. Watch mode's recheck at the end of a
-//! roadmap stores no attempts, and only reopens an exercise for a failure that counts.
+//! Records the verdicts that count in the progress store.
 
 use std::time::Duration;
 
@@ -17,29 +14,16 @@ use backlings_study::note::{Audience, Note};
 use backlings_study::{credited_stages, current_names, project_note, servers};
 use jiff::{SignedDuration, Timestamp};
 
-use super::old_answer::{give_up_review, is_old_answer};
+use super::decision::{Decision, Occasion, decide, ends_wait, passes_new_part};
+use super::old_answer::give_up_review;
 use super::revisions::keep_revision;
-use super::waiting::is_finished_code;
 use crate::interviews::Mocks;
 use crate::projects::{self, ProjectCode, has_later_reference, has_unedited_reference};
 use crate::setup::CargoPackages;
-use crate::{WorkingCopy, answers, feedback, files, git, reading};
+use crate::{WorkingCopy, answers, feedback, files, reading};
 
 /// An exercise that is already done gets at most one more snapshot in this time.
 const SNAPSHOT_INTERVAL: SignedDuration = SignedDuration::from_hours(24);
-
-/// Why code was tested.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Occasion {
-    /// The learner ran a command that tests it.
-    Attempt,
-    /// Watch mode saw it change. That is an attempt, unless Git changed it.
-    Change,
-    /// Watch mode arrived at the exercise, or ran its tests again.
-    Looking,
-    /// Watch mode checked a waiting stage or ticket in the background.
-    Check,
-}
 
 /// What a verdict did to the progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -87,38 +71,25 @@ pub fn record(
     };
 
     answers::cache_failing_part(copy, verdict, store.progress());
-    if store.progress().is_bypassed(&exercise.name) {
-        let stage = exercise.name.clone();
-        recorded.note = Some(Note::Bypassed { stage });
-        return recorded;
-    }
-    if !counts(copy, verdict, sources, occasion, store.progress()) {
-        return recorded;
+
+    let decision = decide(copy, verdict, sources, occasion, store);
+    recorded.note = decision.note(exercise);
+    if !matches!(decision, Decision::Bypassed | Decision::DoesNotCount) {
+        feedback::cache_mistake(copy.workspace, exercise, verdict);
     }
 
-    feedback::cache_mistake(copy.workspace, exercise, verdict);
-
-    // A change to the history could keep Git from popping a stash or leaving an old commit.
-    let dir = copy.workspace.project_dir(exercise);
-    let ends_wait = ends_wait(copy, verdict, sources, occasion, store.progress());
-    if occasion != Occasion::Attempt && git::wrote_last(copy.workspace, &dir, &sources.files) {
-        if !ends_wait && !is_news(exercise, verdict, store.progress()) {
-            return recorded;
+    let written = match decision {
+        Decision::Bypassed
+        | Decision::DoesNotCount
+        | Decision::WrittenByGit
+        | Decision::CheckedOut => return recorded,
+        Decision::OldAnswer => {
+            give_up_review(copy, store).map(|()| (RecordStatus::ReviewEnded, None))
         }
-        if git::is_work_set_aside(copy.workspace) {
-            let exercise = exercise.name.clone();
-            recorded.note = Some(Note::CheckedOut { exercise });
-            return recorded;
+        Decision::Store => {
+            let stored = store_verdict(copy, verdict, sources, occasion, store);
+            stored.map(|warning| (RecordStatus::Stored, warning))
         }
-    }
-
-    let written = if verdict.passed() && is_old_answer(copy, sources, store) {
-        let exercise = exercise.name.clone();
-        recorded.note = Some(Note::OldAnswer { exercise });
-        give_up_review(copy, store).map(|()| (RecordStatus::ReviewEnded, None))
-    } else {
-        let stored = store_verdict(copy, verdict, sources, occasion, store);
-        stored.map(|warning| (RecordStatus::Stored, warning))
     };
     match written {
         Ok((status, warning)) => {
@@ -139,62 +110,6 @@ pub fn record(
             .extend(reveal_solution(copy, sources, store.progress()));
     }
     recorded
-}
-
-/// Every attempt counts, unless it is the unmodified stub. Looking only counts if it finds a pass, of
-/// the exercise or a part, that the progress lacks.
-fn counts(
-    copy: WorkingCopy<'_>,
-    verdict: &Verdict,
-    sources: &Sources,
-    occasion: Occasion,
-    progress: &Progress,
-) -> bool {
-    let exercise = copy.exercise;
-    if !verdict.counts() {
-        return false;
-    }
-    if occasion == Occasion::Check {
-        return progress.is_waiting(&exercise.name);
-    }
-    if verdict.is_provisional() {
-        return !progress.is_done(&exercise.name);
-    }
-    if ends_wait(copy, verdict, sources, occasion, progress) {
-        return true;
-    }
-
-    (occasion != Occasion::Looking || is_news(exercise, verdict, progress))
-        && (verdict.passed() || !answers::is_untouched(copy, sources))
-}
-
-/// Returns whether a waiting stage or ticket has failed.
-fn ends_wait(
-    copy: WorkingCopy<'_>,
-    verdict: &Verdict,
-    sources: &Sources,
-    occasion: Occasion,
-    progress: &Progress,
-) -> bool {
-    if verdict.passed() || !progress.is_waiting(&copy.exercise.name) {
-        return false;
-    }
-
-    occasion == Occasion::Check || is_finished_code(copy, progress, sources)
-}
-
-fn is_news(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool {
-    if verdict.passed() {
-        progress.awaits_pass(&exercise.name)
-    } else {
-        passes_new_part(exercise, verdict, progress)
-    }
-}
-
-fn passes_new_part(exercise: &Exercise, verdict: &Verdict, progress: &Progress) -> bool {
-    let name = &exercise.name;
-    progress.awaits_pass(name)
-        && verdict.passed_parts().unwrap_or(0) > progress.passed_parts_of(exercise)
 }
 
 /// Returns a warning if the verdict was stored, but its code couldn't be kept.
