@@ -17,9 +17,9 @@ pub(crate) fn count_rust<'c>(exercises: impl IntoIterator<Item = &'c Exercise>) 
         .count()
 }
 
-/// Returns a language other than `own` that the course has coding problems in.
+/// Returns a base language other than `own` that the course has exercises in.
 pub(crate) fn alternative_to(course: &Course, own: Language) -> Option<Language> {
-    languages::problem_languages(course)
+    languages::base_languages(course)
         .into_iter()
         .find(|it| *it != own)
 }
@@ -130,7 +130,7 @@ pub fn about_problems(course: &Course, languages: &Languages) -> Result<String, 
         None => {
             let added = languages
                 .held_back()
-                .or(languages::problem_languages(course).pop());
+                .or(languages::base_languages(course).pop());
             let command = command_to_add(languages.accepted(), added.unwrap_or_default());
             Err(format!(
                 "You have no coding problems in {base}. To add some, run `{command}`."

@@ -13,15 +13,15 @@ use crate::projects::{self, ProjectCode};
 use crate::setup::{self, CargoPackages};
 use crate::{Context, answers, files, planning};
 
-/// Returns the languages that a course has coding problems in.
-pub fn problem_languages(course: &Course) -> Vec<Language> {
+/// Returns the possible [base languages](Language::can_be_base) that a course has exercises in.
+pub fn base_languages(course: &Course) -> Vec<Language> {
     let has_exercises = |language: &Language| {
         let mut exercises = course.exercises().iter();
         *language == Language::default() || exercises.any(|it| it.has_version(*language))
     };
     Language::FOR_EXERCISES
         .into_iter()
-        .filter(|it| it.has_all_problems() && has_exercises(it))
+        .filter(|it| it.can_be_base() && has_exercises(it))
         .collect()
 }
 
@@ -35,7 +35,7 @@ pub fn course_languages(course: &Course) -> Vec<Language> {
     let versions = course.exercises().iter().flat_map(Exercise::versions);
     let runners = versions.map(|version| version.runner().language());
 
-    let mut languages = problem_languages(course);
+    let mut languages = base_languages(course);
     for language in starters.chain(runners) {
         if !languages.contains(&language) {
             languages.push(language);
@@ -167,7 +167,7 @@ pub fn choose(context: &mut Context, mut choice: Languages) -> anyhow::Result<Ve
     require_no_coding_mock(context)?;
     let before = context.store.progress().languages.clone();
     let new_base = choice.base();
-    if new_base.has_all_problems() {
+    if new_base.can_be_base() {
         add_started_design_languages(context, &mut choice, before.accepted());
     }
 

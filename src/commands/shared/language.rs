@@ -75,7 +75,7 @@ impl LanguageOptions {
         };
         if second_language.is_some() {
             // The second language is for the coding problems, so nothing may rank above it for those.
-            accepted.retain(|it| !it.has_all_problems());
+            accepted.retain(|it| !it.can_be_base());
         }
 
         accepted.extend(second_language);
@@ -91,7 +91,7 @@ impl LanguageOptions {
         current: Option<Language>,
     ) -> anyhow::Result<SecondLanguage> {
         let first = accepted[0];
-        let mut candidates = languages::problem_languages(course);
+        let mut candidates = languages::base_languages(course);
         // Rust is offered last.
         candidates.sort_by_key(|it| it.is_rust());
 

@@ -25,14 +25,6 @@ pub enum Language {
     Any,
 }
 
-/// How much of a course is offered in a language. Each level includes those before it.
-#[derive(PartialEq, PartialOrd)]
-enum Coverage {
-    SomeExercises,
-    CodingProblems,
-    SystemDesign,
-}
-
 impl Language {
     /// The languages that backlings knows by name, starting with the default.
     pub const KNOWN: [Self; 3] = [Self::Rust, Self::Python, Self::Go];
@@ -64,24 +56,16 @@ impl Language {
         }
     }
 
-    fn coverage(self) -> Coverage {
-        match self {
-            Self::Rust => Coverage::SystemDesign,
-            Self::Python => Coverage::CodingProblems,
-            Self::Go | Self::Other(_) | Self::Any => Coverage::SomeExercises,
-        }
-    }
-
-    /// Returns whether a course that offers this language is assumed to have every coding problem in it.
-    /// With any other, the learner's next language fills the gaps, if the course has some.
-    pub fn has_all_problems(self) -> bool {
-        self.coverage() >= Coverage::CodingProblems
+    /// Returns whether this can be a learner's *base language*, which has the coding exercises that the
+    /// languages before it on their list lack. A course may have only a few in any other.
+    pub fn can_be_base(self) -> bool {
+        matches!(self, Self::Rust | Self::Python)
     }
 
     /// Returns whether all system design exercises are offered in this language. Otherwise, roadmaps
     /// and interview plans make up for them with projects, chapters and capacity sheets.
     pub fn has_design_exercises(self) -> bool {
-        self.coverage() >= Coverage::SystemDesign
+        self == Self::Rust
     }
 
     /// Returns the language of a source file, going by its extension.

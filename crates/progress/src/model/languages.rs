@@ -66,7 +66,7 @@ impl Languages {
         self.accepted()[0]
     }
 
-    /// Returns the *base language*: the first one that has every coding problem. A learner who
+    /// Returns the *base language*: the first that [can be one](Language::can_be_base). A learner who
     /// accepts no such language gets their first.
     pub fn base(&self) -> Language {
         self.for_interviews().last().copied().unwrap_or_default()
@@ -76,7 +76,7 @@ impl Languages {
     /// [base language](Self::base). Nobody interviews in a language that they only fall back on.
     pub fn for_interviews(&self) -> &[Language] {
         let accepted = self.accepted();
-        let last = accepted.iter().position(|it| it.has_all_problems());
+        let last = accepted.iter().position(|it| it.can_be_base());
         &accepted[..=last.unwrap_or(0)]
     }
 

@@ -61,11 +61,11 @@ pub fn is_optional(progress: &Progress, exercise: &Exercise) -> bool {
     why_optional(progress, exercise).is_some()
 }
 
-/// Returns whether an exercise exists only in languages that have a few exercises, so that its
-/// subject is the language itself.
+/// Returns whether an exercise exists in no base language, so that its subject
+/// is the language itself.
 pub(crate) fn teaches_its_language(exercise: &Exercise) -> bool {
     let mut languages = exercise.versions().map(|it| it.runner().language());
-    languages.all(|it| !it.has_all_problems())
+    languages.all(|it| !it.can_be_base())
 }
 
 /// Returns whether an exercise teaches a language to someone who doesn't write it. Unlike other
@@ -99,7 +99,7 @@ pub fn other_language(progress: &Progress, exercise: &Exercise) -> Option<Langua
 
     let first = progress.languages.first();
     let language = exercise.language();
-    let is_second = !first.has_all_problems() && ![first, Language::Any].contains(&language);
+    let is_second = !first.can_be_base() && ![first, Language::Any].contains(&language);
     (is_second && !exercise.is_stage()).then_some(language)
 }
 
@@ -114,7 +114,7 @@ pub fn problem_language(course: &Course, languages: &Languages) -> Option<Langua
         pool.any(|it| languages.pick_version(it, &[language]) == Some(language))
     };
     let mut candidates = languages.for_interviews().iter().copied();
-    candidates.find(|&it| it.has_all_problems() || has_some(it))
+    candidates.find(|&it| it.can_be_base() || has_some(it))
 }
 
 /// Returns whether plans and mock interviews may use an exercise, given the learner's language.
