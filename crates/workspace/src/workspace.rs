@@ -52,7 +52,7 @@ impl Workspace {
 
     /// Returns the directory of the files that can be deleted at any time.
     pub fn cache_dir(&self) -> PathBuf {
-        self.state().join("cache")
+        self.state_paths().cache
     }
 
     pub fn state_dir(&self) -> StateDir {

@@ -19,7 +19,7 @@ pub struct PassCache {
 impl PassCache {
     /// Loads the cache from the state directory.
     pub fn open(state: &Path) -> Self {
-        let path = state.join("cache").join("passed.json");
+        let path = state.join(super::CACHE).join("passed.json");
         let stored: Self = fs_util::read_cache(&path).unwrap_or_default();
         Self { path, ..stored }
     }

@@ -14,6 +14,8 @@ pub struct Paths {
     pub backup: PathBuf,
     pub history: PathBuf,
     pub lock: PathBuf,
+    /// The directory for everything that can be computed again.
+    pub cache: PathBuf,
     /// The directory that Git ignores.
     pub local: PathBuf,
     pub browsing: PathBuf,
@@ -28,6 +30,7 @@ impl Paths {
             backup: dir.join("progress.toml.bak"),
             history: dir.join("history.jsonl"),
             lock: dir.join("lock"),
+            cache: dir.join("cache"),
             browsing: local.join("browsing.json"),
             local,
         }

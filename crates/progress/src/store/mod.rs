@@ -322,7 +322,7 @@ impl Store {
         Summarizer {
             disk: &*self.disk,
             path: &self.paths.history,
-            cache_dir: self.cache_dir(),
+            cache_dir: self.paths.cache.clone(),
             zone,
             names,
         }
@@ -474,10 +474,6 @@ impl Store {
         let mut path = self.paths.local.join("revisions");
         path.extend(snapshots::parts(folder)?);
         Ok(RevisionsDir(path))
-    }
-
-    fn cache_dir(&self) -> PathBuf {
-        self.paths.dir.join("cache")
     }
 
     /// Rewrites the files that have just been loaded if they are corrupted or have a conflict. After a

@@ -155,7 +155,7 @@ impl Store {
             atomic_write::discard(&*self.disk, &self.paths.browsing);
         }
         if loaded.replay.is_some() {
-            summary::discard_cache(&*self.disk, &self.cache_dir());
+            summary::discard_cache(&*self.disk, &self.paths.cache);
         }
 
         // Without the new metadata, the next call reads the files again.

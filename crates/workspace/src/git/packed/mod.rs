@@ -34,7 +34,7 @@ pub(crate) use stamp::Stamp;
 /// The file ignores itself too, so it applies whichever commit is checked out.
 const IGNORE_ALL: &str = "# Git carries these in ../packed.\n*\n";
 
-const CACHE: &str = ".backlings/cache/packed.json";
+const CACHE_FILE: &str = "packed.json";
 
 /// What the last run depended on. There is nothing to do until one of these files changes.
 #[derive(Serialize, Deserialize)]
@@ -65,7 +65,8 @@ pub(crate) fn sync_copies(
 
     // Git doesn't take our lock, but it writes its index last.
     let index = Stamp::of(git_dir(workspace).map(|dir| dir.join("index")));
-    if let Some(last) = read_cache::<Inputs>(&root.join(CACHE))
+    let cache_file = workspace.cache_dir().join(CACHE_FILE);
+    if let Some(last) = read_cache::<Inputs>(&cache_file)
         && last.root == root
         && last.index == index
         && last.stamp == Stamp::of(&last.paths)
@@ -97,6 +98,6 @@ pub(crate) fn sync_copies(
         stamp: Stamp::of(&paths),
         paths,
     };
-    write_cache(&root.join(CACHE), &inputs);
+    write_cache(&cache_file, &inputs);
     Ok(())
 }
