@@ -116,8 +116,8 @@ impl Schedule {
 
     /// Returns the first failure in the order, once no test before it can still fail.
     pub(super) fn first_failure(&self) -> Option<&str> {
-        let needed = self.tests.iter().filter(|test| self.is_needed(test));
-        let first = needed.into_iter().find(|it| it.state != State::Passed)?;
+        let mut needed = self.tests.iter().filter(|test| self.is_needed(test));
+        let first = needed.find(|it| it.state != State::Passed)?;
         (first.state == State::Failed).then_some(&first.name)
     }
 

@@ -93,6 +93,7 @@ fn batches(
     verdict: &Verdict,
 ) -> Vec<Batch> {
     let plan = &request.judge.plan;
+    let has_rounds = plan.is_scheduled || plan.is_background();
     let last_failures = LastFailures::load(request);
 
     let mut batches = Vec::new();
@@ -111,22 +112,12 @@ fn batches(
 
         let has_passed = |test: &String| verdict.passed.contains(&(prefix(stage) + test));
         let mut covered = Vec::from_iter(tests.iter().filter(|it| has_passed(it)).cloned());
-        if covered.is_empty() && (plan.is_scheduled || plan.is_background()) {
-            let failed = last_failures.of(stage);
-            covered.extend(tests.iter().filter(|it| failed.contains(it)).cloned());
-
-            let mut round = Round::FailedLastTime;
-            if covered.is_empty() {
-                round = Round::OneOfEachStage;
-                covered.extend(tests.first().cloned());
-            }
-            if !covered.is_empty() {
-                add(
-                    round,
-                    Some(TestFilter::AnyOf(covered.clone())),
-                    covered.len(),
-                );
-            }
+        if has_rounds
+            && covered.is_empty()
+            && let Some((round, first)) = first_tests(&tests, &last_failures.of(stage))
+        {
+            add(round, Some(TestFilter::AnyOf(first.clone())), first.len());
+            covered = first;
         }
 
         let size = tests.len() - covered.len();
@@ -137,6 +128,17 @@ fn batches(
 
     batches.sort_by_key(|batch| batch.round);
     batches
+}
+
+/// Chooses the tests of a stage that run before its others, and their round.
+fn first_tests(tests: &[String], last_failures: &[String]) -> Option<(Round, Vec<String>)> {
+    let mut failed = tests.to_vec();
+    failed.retain(|test| last_failures.contains(test));
+    if !failed.is_empty() {
+        return Some((Round::FailedLastTime, failed));
+    }
+
+    Some((Round::OneOfEachStage, vec![tests.first()?.clone()]))
 }
 
 /// Returns the result of each batch that has ended before `stop` is canceled.
