@@ -10,10 +10,7 @@ use super::style::{Mark, Style};
 /// named if the roadmap won't lead there. Once all skills are met, it says what the learner didn't solve
 /// alone instead.
 pub fn summary(skills: &Skills, columns: usize, style: &Style) -> Vec<String> {
-    let mut parts = vec![match skills.met {
-        0 => format!("Skills: {} to learn", skills.total),
-        met => format!("Skills: {met} of {} met", skills.total),
-    }];
+    let mut parts = vec![format!("Skills: {} of {} met", skills.met, skills.total)];
 
     if let Some(closest) = skills.closest() {
         parts.push(format!("closest: {}", closest.title));
