@@ -9,7 +9,8 @@ use crate::explanation::{Advice, FileNote, Frame, KnownMistake, RuleReference, T
 
 /// A verdict with its explanation. It dereferences to the verdict, which can't be changed through it.
 ///
-/// `failures` and `diagnostics` take the place of the verdict's fields with those names.
+/// `failures` and `diagnostics` take the place of the verdict's fields with those names, so that
+/// no reader shows the unexplained ones by accident.
 #[derive(Clone, Debug)]
 pub struct Explained {
     verdict: Verdict,

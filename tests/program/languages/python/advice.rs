@@ -59,8 +59,9 @@ fn deep_ruff_advises_a_learner_and_has_nothing_to_say_about_the_solutions() {
     watch.send("a");
     watch.wait_for_text("Ruff: F841");
 
+    // The numbered directories leave out the finished projects, which Ruff doesn't advise on.
     let output = Command::new("sh")
-        .args(["-c", "ruff \"$@\" solutions/*/*/python/*.py", "sh"])
+        .args(["-c", "ruff \"$@\" solutions/[0-9]*/*/python/*.py", "sh"])
         .args(["check", "--isolated", "--no-cache", "--target-version=py39"])
         .args(["--select", RUFF_RULES, "--ignore", IGNORED_RUFF_RULES])
         .env("PATH", path_with(bin.as_ref()))
