@@ -53,6 +53,10 @@ var (
 	LogNPerCall     = Complexity{"O(log n) per call", NLogN.Work}
 )
 
+// QuadraticWithOverhead is like [Quadratic], for small inputs of 60 to 100 elements. Much of the time for
+// such an input is a fixed cost per call, and scaling that up too would leave enough time for a cubic answer.
+var QuadraticWithOverhead = Complexity{Quadratic.Name, func(n float64) float64 { return n*n + 5_000 }}
+
 // Growth yields several sizes from small to large, each with its own generator. The loop's body builds
 // inputs of that size, and makes the same calls with [Function.Large] or [LargeSequence] each time. The
 // test fails if a call's time grows much faster than rule. unit is what the size counts.
