@@ -3,7 +3,6 @@
 
 mod check_selection;
 mod conclude;
-mod decision;
 mod old_answer;
 mod provided_files;
 mod recheck;
@@ -14,9 +13,8 @@ mod waiting;
 
 pub use check_selection::{CheckSelection, narrow_check};
 pub use conclude::{Annotated, annotate, conclude};
-pub use decision::Occasion;
 pub use provided_files::restore_provided_files;
 pub use recheck::{CheckResult, recheck};
-pub use record::{RecordStatus, Recorded, join_group, notes_after_pass, record};
+pub use record::{Occasion, RecordStatus, Recorded, join_group, notes_after_pass, record};
 pub use test_filter::may_match_test;
 pub use waiting::stages_to_check;
