@@ -87,38 +87,25 @@ pub fn record(
     };
 
     answers::cache_failing_part(copy, verdict, store.progress());
-    if store.progress().is_bypassed(&exercise.name) {
-        let stage = exercise.name.clone();
-        recorded.note = Some(Note::Bypassed { stage });
-        return recorded;
-    }
-    if !counts(copy, verdict, sources, occasion, store.progress()) {
-        return recorded;
+
+    let decision = decide(copy, verdict, sources, occasion, store);
+    recorded.note = decision.note(exercise);
+    if !matches!(decision, Decision::Bypassed | Decision::DoesNotCount) {
+        feedback::cache_mistake(copy.workspace, exercise, verdict);
     }
 
-    feedback::cache_mistake(copy.workspace, exercise, verdict);
-
-    // A change to the history could keep Git from popping a stash or leaving an old commit.
-    let dir = copy.workspace.project_dir(exercise);
-    let ends_wait = ends_wait(copy, verdict, sources, occasion, store.progress());
-    if occasion != Occasion::Attempt && git::wrote_last(copy.workspace, &dir, &sources.files) {
-        if !ends_wait && !is_news(exercise, verdict, store.progress()) {
-            return recorded;
+    let written = match decision {
+        Decision::Bypassed
+        | Decision::DoesNotCount
+        | Decision::WrittenByGit
+        | Decision::CheckedOut => return recorded,
+        Decision::OldAnswer => {
+            give_up_review(copy, store).map(|()| (RecordStatus::ReviewEnded, None))
         }
-        if git::is_work_set_aside(copy.workspace) {
-            let exercise = exercise.name.clone();
-            recorded.note = Some(Note::CheckedOut { exercise });
-            return recorded;
+        Decision::Store => {
+            let stored = store_verdict(copy, verdict, sources, occasion, store);
+            stored.map(|warning| (RecordStatus::Stored, warning))
         }
-    }
-
-    let written = if verdict.passed() && is_old_answer(copy, sources, store) {
-        let exercise = exercise.name.clone();
-        recorded.note = Some(Note::OldAnswer { exercise });
-        give_up_review(copy, store).map(|()| (RecordStatus::ReviewEnded, None))
-    } else {
-        let stored = store_verdict(copy, verdict, sources, occasion, store);
-        stored.map(|warning| (RecordStatus::Stored, warning))
     };
     match written {
         Ok((status, warning)) => {
@@ -139,6 +126,70 @@ pub fn record(
             .extend(reveal_solution(copy, sources, store.progress()));
     }
     recorded
+}
+
+/// Whether a verdict is stored, or why it isn't.
+#[derive(Clone, Copy)]
+enum Decision {
+    Store,
+    /// The learner took the course's code for this stage.
+    Bypassed,
+    DoesNotCount,
+    /// Git changed the code, and the verdict adds nothing to the progress.
+    WrittenByGit,
+    /// Git changed the code, and has the learner's work in a stash or on another commit.
+    CheckedOut,
+    /// The learner passed a review with their old answer, which ends it.
+    OldAnswer,
+}
+
+impl Decision {
+    /// Says why the verdict isn't stored, if the learner may expect it to be.
+    fn note(self, exercise: &Exercise) -> Option<Note> {
+        let exercise = exercise.name.clone();
+        match self {
+            Self::Bypassed => Some(Note::Bypassed { stage: exercise }),
+            Self::CheckedOut => Some(Note::CheckedOut { exercise }),
+            Self::OldAnswer => Some(Note::OldAnswer { exercise }),
+            Self::Store | Self::DoesNotCount | Self::WrittenByGit => None,
+        }
+    }
+}
+
+/// Decides what to do with a verdict, without changing anything.
+fn decide(
+    copy: WorkingCopy<'_>,
+    verdict: &Verdict,
+    sources: &Sources,
+    occasion: Occasion,
+    store: &Store,
+) -> Decision {
+    let exercise = copy.exercise;
+    let progress = store.progress();
+
+    if progress.is_bypassed(&exercise.name) {
+        return Decision::Bypassed;
+    }
+    if !counts(copy, verdict, sources, occasion, progress) {
+        return Decision::DoesNotCount;
+    }
+
+    // A change to the history could keep Git from popping a stash or leaving an old commit.
+    let dir = copy.workspace.project_dir(exercise);
+    if occasion != Occasion::Attempt && git::wrote_last(copy.workspace, &dir, &sources.files) {
+        let ends_wait = ends_wait(copy, verdict, sources, occasion, progress);
+        if !ends_wait && !is_news(exercise, verdict, progress) {
+            return Decision::WrittenByGit;
+        }
+        if git::is_work_set_aside(copy.workspace) {
+            return Decision::CheckedOut;
+        }
+    }
+
+    if verdict.passed() && is_old_answer(copy, sources, store) {
+        return Decision::OldAnswer;
+    }
+    Decision::Store
 }
 
 /// Every attempt counts, unless it is the unmodified stub. Looking only counts if it finds a pass, of
