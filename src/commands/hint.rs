@@ -166,6 +166,10 @@ fn solution_offer(context: &Context, exercise: &Exercise) -> Vec<String> {
         return Vec::new();
     }
 
+    if let Some(reason) = context.course.why_no_solution(exercise) {
+        return output::paragraph(&format!("{reason}."));
+    }
+
     let progress = context.store.progress();
     let part_solutions = parts_with_solution(context.working_copy(exercise), progress);
     let advice = match current_part(context, exercise) {

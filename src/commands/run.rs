@@ -3,10 +3,10 @@
 use anyhow::Context as _;
 use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::supervise::Cancel;
-use backlings_course::{Exercise, RealCheck};
+use backlings_course::{Exercise, RealCheck, Runtime};
 use backlings_diagnosis::{explain, explain_step};
 use backlings_judge::{Judge, Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
-use backlings_ops::real_tools::{Outcome, Report, Request};
+use backlings_ops::real_tools::{Outcome, Report, Request, run_stage};
 use backlings_progress::Progress;
 use backlings_study::note::Note;
 use backlings_study::passed_parts;
@@ -129,6 +129,17 @@ pub(crate) fn run(global: &Global, options: &Options) -> anyhow::Result<Exit> {
 
 /// Rejects the options that don't apply to the exercise, before anything is installed.
 fn check_options(context: &Context, exercise: &Exercise, options: &Options) -> anyhow::Result<()> {
+    if exercise.runs_on_request() {
+        if options.test.is_some() || options.seed.is_some() {
+            let name = &exercise.name;
+            bail_usage!(
+                "the tests of {name} are one scenario, so run it without `--test` or `--seed`"
+            );
+        }
+        // It always uses the real tools, so `--real` changes nothing.
+        return Ok(());
+    }
+
     if options.real && exercise.real.is_none() {
         return Err(no_real_check(context, exercise).into());
     }
@@ -162,7 +173,10 @@ fn attempt(
     let judge = judge_for(context, exercise, options)?;
     let cancel = Cancel::new();
     let request = judge.request(&context.course, exercise, &sources, &cancel);
-    let verdict = run_tests(&request, options)?;
+    let verdict = match exercise.runtime() {
+        Some(runtime) => deploy(context, &request, runtime, options)?,
+        None => run_tests(&request, options)?,
+    };
 
     let audience = Some(options.format.format.audience());
     let (mut annotated, recorded) = judging::conclude(
@@ -258,6 +272,22 @@ fn check_real(
     let report = request.run(&cancel, &|step| line.show_text(step.into()));
     drop(line);
     Ok(report.unwrap_or_else(|_| super::exit_for_signal(SIGINT)))
+}
+
+/// Runs a stage in a real container or cluster. Ctrl-C waits until what it has created is removed.
+fn deploy(
+    context: &Context,
+    request: &backlings_judge::Request<'_>,
+    runtime: Runtime,
+    options: &Options,
+) -> anyhow::Result<Verdict> {
+    let line = StepLine::stderr().announcing_steps(options.format.format == Format::Text);
+    let cancel = backlings_watch::serve::quit_on_signal()?;
+    let state = context.workspace.state();
+
+    let verdict = run_stage(request, runtime, &state, &cancel, &|step| line.show(&step));
+    drop(line);
+    Ok(verdict.unwrap_or_else(|_| super::exit_for_signal(SIGINT)))
 }
 
 fn judge_for(context: &Context, exercise: &Exercise, options: &Options) -> anyhow::Result<Judge> {

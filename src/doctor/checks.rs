@@ -72,6 +72,9 @@ pub(crate) fn tools(
     for (name, lookup) in real_tools::inventory() {
         findings.push(Finding::of(name, State::Optional, lookup).used_for("`run --real`"));
     }
+    for (name, lookup) in real_tools::runtime_inventory() {
+        findings.push(Finding::of(name, State::Optional, lookup).used_for("running your image"));
+    }
     findings.extend(LAB_SERVERS.map(lab_server));
     if let Some(course) = course {
         findings.extend(needed_programs(course).into_iter().map(program));

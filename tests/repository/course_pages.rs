@@ -263,6 +263,11 @@ fn statement(exercise: &Exercise) -> String {
 
 /// Links to an exercise's directory, its tests and its solution.
 fn files(course: &Course, exercise: &Exercise) -> String {
+    let name = link(&format!("`{}`", exercise.name), &exercise.shared_dir());
+    if !exercise.has_tests_file() {
+        return name;
+    }
+
     let tests_file = exercise.tests_file();
     let tests = format!("{}/{tests_file}", course.source_dir(exercise, &tests_file));
 
@@ -274,11 +279,7 @@ fn files(course: &Course, exercise: &Exercise) -> String {
         exercise.solution_root()
     };
 
-    let links = [
-        link(&format!("`{}`", exercise.name), &exercise.shared_dir()),
-        link("tests", &tests),
-        link("solution", &solution),
-    ];
+    let links = [name, link("tests", &tests), link("solution", &solution)];
     links.join(" · ")
 }
 

@@ -255,6 +255,9 @@ impl TestProject {
             command.env_remove(name);
         }
         command.env("TZ", "UTC0");
+        // `doctor` asks whether Docker is running, and must not reach the developer's own engine.
+        let no_engine = self.path().join("docker.sock");
+        command.env("DOCKER_HOST", format!("unix://{}", no_engine.display()));
         // Most tests compile an exercise only once. Those of watch mode keep the default.
         command.env("BACKLINGS_INCREMENTAL", "0");
         let dir = if self.workspace().is_dir() {

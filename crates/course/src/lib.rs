@@ -39,6 +39,7 @@ pub use exercise::conventions::{go, python};
 pub use exercise::real_tools::container_check::{ContainerCheck, HttpCheck};
 pub use exercise::real_tools::lab::LabServer;
 pub use exercise::real_tools::real_check::{RealCheck, TerraformPlan};
+pub use exercise::real_tools::runtime::{Runtime, RuntimeTest};
 pub use exercise::{
     Companion, Difficulty, Divisions, Exercise, ExerciseKind, ExerciseLimits, Hint, Needs, Part,
     Parts, ProjectTests, Stage, Ticket, Utility, causes, hint_steps, hints, incident, steps,

@@ -25,6 +25,12 @@ pub fn explain(request: &Request<'_>, verdict: Verdict) -> Explained {
         explain_failure(request, project.as_ref(), failure);
     }
 
+    // The course's advice is about a service that runs on this machine, under the judge's limits.
+    if request.exercise.runtime().is_some() {
+        explained.reported_failures = explained.failures.clone();
+        return explained;
+    }
+
     // A hang can add a failure that no record has, so the comparison with the records comes first.
     let mistake = known_mistake(request, project.as_ref(), &explained);
     let has_broken_tests = relocate_errors(request, &mut explained);

@@ -32,6 +32,7 @@ pub use external::inventory::keep_inventory;
 pub use external::line_buffer;
 pub use labs::needs::{self, needed_servers, unavailable};
 pub use pipeline::linters::{self, clippy};
+pub use pipeline::on_request::{RuntimeProblem, RuntimeResults};
 pub use pipeline::own_main::{MainRun, OwnMain};
 pub use pipeline::recheck::{Rechecked, recheck};
 pub use pipeline::server::{self, ServerBuild};

@@ -1,5 +1,5 @@
 //! Runs the learner's code and files the way an operator would, for `serve`, `inspect` and
-//! `run --real`. The judge builds the code, but nothing here affects a verdict.
+//! `run --real`. Only the stages that run in a real container or cluster get their verdict from here.
 
 pub mod evidence;
 pub mod monitoring;

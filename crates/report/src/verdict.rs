@@ -38,6 +38,7 @@ pub fn lines(
         )));
     } else if has_failed_tests
         && !has_passed_parts
+        && !exercise.runs_on_request()
         && answers::is_untouched(context.working_copy(exercise), sources)
     {
         // Don't present an untouched stub as a failure. Its headline may have been wrapped.
@@ -109,7 +110,10 @@ pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<
         }
     };
     if let Some(ending) = ending {
-        let advice = format!("`backlings solution {name}` ends with {ending}.");
+        let advice = match exercise.runtime() {
+            Some(_) => format!("`backlings solution {name} --answer` shows {ending}."),
+            None => format!("`backlings solution {name}` ends with {ending}."),
+        };
         lines.extend([String::new(), invocation::message(&advice).into_owned()]);
     }
 

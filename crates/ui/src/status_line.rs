@@ -14,6 +14,7 @@ use backlings_judge::{Dependent, JudgeStep};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
 
 use crate::finding::Finding;
+use crate::{Style, sanitize};
 
 /// The rows for a finding below the spinner, which can only be erased while they are on the screen.
 const TERMINAL_ROWS: usize = 8;
@@ -100,6 +101,7 @@ impl StepLine {
     }
 
     pub fn show_text(&self, text: String) {
+        let text = sanitize::one_line(&text, &Style::plain());
         if self.bar.message() != text {
             // Keep the spinner moving between steps.
             self.bar.enable_steady_tick(Duration::from_millis(120));
@@ -169,6 +171,7 @@ pub fn describe(step: &JudgeStep) -> String {
         JudgeStep::Testing { total: 0, .. } => "testing".into(),
         JudgeStep::Testing { done, total } => format!("testing: {done} of {total}"),
         JudgeStep::Running(command) => format!("running {command}"),
+        JudgeStep::Deploying(activity) => sanitize::one_line(activity, &Style::plain()),
         JudgeStep::Regressions { done, total, .. } => {
             format!("its own tests passed; running the regression tests: {done} of {total}")
         }

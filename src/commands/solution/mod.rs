@@ -66,6 +66,11 @@ fn check_options(
     access: SolutionAccess,
     options: &Options,
 ) -> anyhow::Result<Option<Language>> {
+    if let Some(reason) = context.course.why_no_solution(exercise)
+        && !options.answer
+    {
+        bail_usage!("{reason}");
+    }
     if options.take || options.language.is_some() {
         let option = if options.take { "--take" } else { "--language" };
         project::required_for(&context.course, exercise, option)?;
@@ -79,7 +84,7 @@ fn check_options(
     }
 
     let mut language = None;
-    if exercise.edits_project() {
+    if exercise.edits_project() && exercise.runtime().is_none() {
         language = Some(stage::language(context, exercise, options)?);
     }
     if options.take {

@@ -1,11 +1,13 @@
 //! Tests the container check with scripts in place of Docker and Podman. `deep` uses the real Podman.
 
+mod cluster;
 #[cfg(target_os = "linux")]
 mod deep;
+mod stage;
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpListener;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, thread};
 
@@ -80,15 +82,13 @@ fn assert_verdict(command: &mut Command, verdict: &str, text: &str) {
     assert_has(&report.to_string(), text);
 }
 
-/// Asserts that the last two calls remove what the build named.
+/// Asserts that the last three calls remove the container, the volume and the image.
 #[track_caller]
 fn assert_cleaned_up(calls: &str) {
-    let name = calls
-        .split(' ')
-        .skip_while(|it| *it != "-t")
-        .nth(1)
-        .unwrap();
-    for (call, kind) in calls.lines().rev().zip(["image rm", "container rm"]) {
+    let (_, label) = calls.split_once("--label=").unwrap();
+    let (name, _) = label.split_once(' ').unwrap();
+    let kinds = ["image rm", "volume rm", "container rm"];
+    for (call, kind) in calls.lines().rev().zip(kinds) {
         assert!(call.contains(kind) && call.contains(name), "{calls}");
     }
 }
@@ -147,7 +147,7 @@ fn a_podman_client_only_connects_to_a_local_machine() {
 fn a_container_that_exits_is_reported_with_its_log_and_removed() {
     let project = project();
     install_engine(&project, "docker", "");
-    let text = r"status 7 before it responded.\nThe container's log ends with:\nlibssl is missing";
+    let text = r"exited with status 7\nLog:      libssl is missing";
     assert_verdict(
         check(&project).env("BUILDX_BUILDER", "cloud"),
         "failed",
@@ -214,12 +214,18 @@ fn a_failed_build_is_classified_by_its_phase() {
     }
 }
 
-/// Plays the container's service, on the port that the engine writes to `home/port`. Once
-/// `home/signal` exists, it only finishes the request in flight.
+/// Plays the container's service, on the port that the engine writes to `home/port`.
 fn serve_as_container(home: PathBuf) {
     let port = || fs::read_to_string(home.join("port")).unwrap_or_default();
     eventually("the container to start", || port().ends_with('\n'));
-    let listener = TcpListener::bind(format!("127.0.0.1:{}", port().trim())).unwrap();
+    serve_on(&home, port().trim(), "/seven");
+}
+
+/// Plays a service that has stored `path`. Once `home/signal` exists, it only finishes the request in
+/// flight.
+fn serve_on(home: &Path, port: &str, path: &'static str) {
+    let listener = TcpListener::bind(format!("127.0.0.1:{port}")).unwrap();
+    write(&home.join(format!("listening-{port}")), "");
     for mut stream in listener.incoming().flatten() {
         if home.join("signal").exists() {
             return;
@@ -230,7 +236,8 @@ fn serve_as_container(home: PathBuf) {
             if head.starts_with("POST") {
                 reader.read_exact(&mut [0; 2])?;
             }
-            stream.write_all(b"HTTP/1.0 200 OK\r\n\r\n{\"id\": \"seven\", \"path\": \"/seven\"}")
+            let body = serde_json::json!({"id": "seven", "path": path});
+            stream.write_all(format!("HTTP/1.0 200 OK\r\n\r\n{body}").as_bytes())
         });
     }
 }

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use super::Exercise;
 use super::causes::Causes;
 use super::shortcut::Shortcut;
-use crate::{Language, Runner};
+use crate::{Language, Runner, Runtime};
 
 /// What the learner works on.
 #[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
@@ -40,6 +40,8 @@ pub struct Stage {
     pub companion: Option<Companion>,
     /// The patch that watch mode offers for routine work.
     pub shortcut: Option<Shortcut>,
+    /// Where it runs the project's image, if it has built-in tests instead of a `tests.rs`.
+    pub runtime: Option<Runtime>,
 }
 
 /// Another project's program, which some of a stage's tests run next to the stage's own.

@@ -5,7 +5,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::Deserialize;
 
 use super::{Exercise, ExerciseKind};
-use crate::{LabServer, Language, Runner};
+use crate::{LabServer, Language, Runner, Runtime};
 
 /// A command-line program that an exercise's tests run from the `PATH`.
 #[derive(
@@ -54,6 +54,8 @@ pub struct Needs<'e> {
     pub servers: &'e [LabServer],
     /// The programs that the tests or the learner's scripts run.
     pub programs: &'e [Utility],
+    /// The container engine or the cluster that runs the project's image.
+    pub runtime: Option<Runtime>,
     /// Whether Git has to be installed.
     pub git: bool,
     /// Whether the tests send Unix signals.
@@ -97,6 +99,7 @@ impl Exercise {
             runner,
             servers: &self.servers,
             programs: &self.programs,
+            runtime: self.runtime(),
             git: self.is_ticket(),
             signals: self.edits_project() || self.programs.contains(&Utility::Bash),
         }

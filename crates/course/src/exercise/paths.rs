@@ -139,6 +139,11 @@ impl Exercise {
         self.runner().tests_file(&self.name)
     }
 
+    /// Returns whether there is such a file. The tests of a stage with a runtime are built in.
+    pub fn has_tests_file(&self) -> bool {
+        self.runtime().is_none()
+    }
+
     /// Returns the prefix that the test harness adds to the names of the exercise's tests.
     pub fn test_prefix(&self) -> &'static str {
         if self.kind.has_own_root() {

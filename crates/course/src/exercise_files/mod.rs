@@ -24,7 +24,9 @@ impl Course {
         let mut files: Vec<File> = own.chain(given).collect::<Result<_, _>>()?;
         files.iter_mut().for_each(|file| exercise.add_outline(file));
 
-        files.push(self.tests(exercise)?);
+        if exercise.has_tests_file() {
+            files.push(self.tests(exercise)?);
+        }
         Ok(files)
     }
 
@@ -52,6 +54,10 @@ impl Course {
     /// # Errors
     /// Fails if the tests are unreadable.
     pub fn apparent_tests(&self, exercise: &Exercise) -> Result<Vec<String>, CourseError> {
+        if let Some(runtime) = exercise.runtime() {
+            return Ok(runtime.test_names());
+        }
+
         let find = match exercise.runner() {
             Runner::Rust => rust::apparent_tests,
             Runner::Python => python::apparent_tests,

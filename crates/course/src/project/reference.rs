@@ -134,7 +134,10 @@ impl Course {
         language: Language,
     ) -> Result<Vec<File>, CourseError> {
         let mut files = self.reference_before(stage, language)?;
-        self.apply(&Self::changes_path(stage, language), &mut files)?;
+        // A stage with a runtime only runs what the earlier ones have built.
+        if stage.runtime().is_none() {
+            self.apply(&Self::changes_path(stage, language), &mut files)?;
+        }
         Ok(files)
     }
 

@@ -166,6 +166,11 @@ fn targets(
     inputs: Option<Inputs>,
     check_shadowing: bool,
 ) -> Result<Vec<Target>, CourseError> {
+    // It has no tests, reference or wrong answers of its own.
+    if exercise.runs_on_request() {
+        return Ok(Vec::new());
+    }
+
     let solution = course.solution(exercise)?;
     let stub = course.stub(exercise)?;
     let mut linted_files = course.original_files(exercise)?;

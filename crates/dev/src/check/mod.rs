@@ -407,7 +407,8 @@ fn describe_variant(exercise: &Exercise) -> Option<String> {
     Some(format!("in {}", ticket.language))
 }
 
-/// A lab that has no server gets only the static checks, and its records are left as they are.
+/// A lab that has no server gets only the static checks, and its records are left as they are. A
+/// stage that runs on request has nothing to judge, so it needs no programs here.
 fn can_run(exercise: &Exercise) -> bool {
-    unavailable(exercise).is_none()
+    exercise.runs_on_request() || unavailable(exercise).is_none()
 }

@@ -160,7 +160,8 @@ impl Checker<'_> {
         let results = check.results.values();
         findings.extend(results.flat_map(|result| result.findings.clone()));
         if options.scope == Scope::Records {
-            findings.extend(record_finding(check));
+            // Nothing is judged for a stage that runs on request, so it has no record.
+            findings.extend(record_finding(check).filter(|_| !exercise.runs_on_request()));
         } else if let Some(failures) = expected_failures
             && !options.write
         {

@@ -5,6 +5,7 @@
 //! can inspect it.
 
 mod client;
+pub mod containers;
 mod installation;
 mod instance;
 mod kafka;

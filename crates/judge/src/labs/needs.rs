@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use backlings_course::project::config::ProjectConfig;
 use backlings_course::{Exercise, LabServer, Utility};
 
-use super::find_server;
+use super::{containers, find_server};
 use crate::external::inventory;
 use crate::{EnvironmentError, Sources};
 
@@ -42,7 +42,12 @@ pub fn missing_products(
     let servers = servers.filter_map(|it| Some((it.product(), server_problem(*it)?)));
     // Installing a program doesn't help if the tests can't run on this system.
     let programs = (needs.programs.iter()).filter(move |_| cfg!(unix) || !needs.signals);
-    servers.chain(programs.filter_map(|it| Some((it.name(), program_problem(*it)?))))
+    let programs = programs.filter_map(|it| Some((it.name(), program_problem(*it)?)));
+    let runtime = needs.runtime.filter(|_| cfg!(unix)).into_iter();
+
+    servers
+        .chain(programs)
+        .chain(runtime.flat_map(containers::missing_products))
 }
 
 fn server_problem(server: LabServer) -> Option<EnvironmentError> {

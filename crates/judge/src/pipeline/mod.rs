@@ -1,6 +1,7 @@
 //! The entry points, which take an answer through the other modules to its verdict.
 
 pub mod linters;
+pub(crate) mod on_request;
 pub(crate) mod own_main;
 pub(crate) mod recheck;
 pub(crate) mod rerun;
@@ -20,6 +21,8 @@ use self_test::triage::{self, Triage};
 enum Pipeline<'a> {
     Standalone,
     Project(ProjectExercise<'a>),
+    /// A stage that `ops` runs in a container or a cluster.
+    OnRequest,
     Python,
     Go,
 }
@@ -27,6 +30,7 @@ enum Pipeline<'a> {
 impl<'a> Pipeline<'a> {
     fn of(exercise: &'a Exercise) -> Self {
         match exercise.runner() {
+            Runner::Rust if exercise.runs_on_request() => Self::OnRequest,
             Runner::Rust => ProjectExercise::of(exercise).map_or(Self::Standalone, Self::Project),
             Runner::Python => Self::Python,
             Runner::Go => Self::Go,
@@ -59,7 +63,7 @@ impl Judge {
                 let is_project_ready = project::prepare(self, &stage);
                 is_group_ready && is_project_ready
             }
-            Pipeline::Python => true,
+            Pipeline::OnRequest | Pipeline::Python => true,
             Pipeline::Go => go::prepare(self, course, exercise),
         }
     }
@@ -105,6 +109,7 @@ impl Request<'_> {
                 let request = self.for_stage(stage);
                 self.with_triage(|verdict| project::attempt(&request, times, verdict))?
             }
+            Pipeline::OnRequest => vec![self.unrequested_verdict()],
             Pipeline::Python => driver::verdicts(self, python::run, times)?,
             Pipeline::Go => driver::verdicts(self, go::run, times)?,
         };

@@ -139,6 +139,7 @@ impl Executable {
 fn can_be_prebuilt(exercise: &Exercise) -> bool {
     let needs = exercise.needs();
     needs.runner == Runner::Rust
+        && exercise.has_tests_file()
         && (exercise.edits_project() || !needs.writes_rust())
         // Features apply to a whole crate.
         && exercise.features.is_empty()

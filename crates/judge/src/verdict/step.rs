@@ -37,6 +37,8 @@ pub enum JudgeStep {
     },
     /// A lab's tests have started this command, which may take seconds.
     Running(String),
+    /// A stage that runs in a container or a cluster is doing this, as in "building the image".
+    Deploying(String),
     /// A stage's own tests have passed, and the earlier stages' tests are running.
     Regressions {
         /// The number of the stage's own tests.

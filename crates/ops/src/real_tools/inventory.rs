@@ -3,15 +3,49 @@
 use backlings_base::logging::LogError as _;
 use backlings_base::supervise::Cancel;
 use backlings_judge::EnvironmentError;
+use backlings_judge::labs::containers::{self, ENGINE};
 
-use super::container;
+use super::container::{cluster, engine};
 use super::session::Session;
 use super::stop::Stop;
-use super::tool::{self, Program};
+use super::tool;
 
-/// Looks for every tool that a check may need, other than those of the labs. Returns each tool's
-/// name, and either where it is installed or why it can't be used.
-pub fn inventory() -> Vec<(&'static str, Result<String, EnvironmentError>)> {
+/// A tool's name, and either where it is installed or why it can't be used.
+pub type Installed = (&'static str, Result<String, EnvironmentError>);
+
+/// Looks for the tools that only `run --real` needs.
+pub fn inventory() -> Vec<Installed> {
+    in_session(|session| {
+        let find = |tool: &tool::Tool| (tool.name(), session.find(tool).map(|it| it.describe()));
+        tool::LINTERS.map(find).into()
+    })
+}
+
+/// Looks for a container engine that is running, and for kind. If both are there, it also looks for the
+/// course's cluster.
+pub fn runtime_inventory() -> Vec<Installed> {
+    in_session(|session| {
+        let engine = match containers::find_engine() {
+            Ok(_) => engine::connect(session).map(|engine| engine.program.describe()),
+            Err(missing) => Err(missing.into()),
+        };
+        let kind = containers::find_kind().map(|kind| kind.describe());
+        let has_tools = engine.is_ok() && kind.is_ok() && containers::find_kubectl().is_ok();
+
+        let mut found = vec![
+            (ENGINE, engine),
+            (tool::KIND.name(), kind.map_err(Stop::from)),
+        ];
+        if has_tools {
+            found.push(("kind cluster", cluster::describe(session)));
+        }
+        found
+    })
+}
+
+fn in_session(
+    find: impl FnOnce(&Session<'_>) -> Vec<(&'static str, Result<String, Stop>)>,
+) -> Vec<Installed> {
     let Some(dir) = tempfile::tempdir().log_error("creating a directory to run tools in") else {
         return Vec::new();
     };
@@ -23,20 +57,13 @@ pub fn inventory() -> Vec<(&'static str, Result<String, EnvironmentError>)> {
     };
 
     let mut entries = Vec::new();
-    for (name, result) in find_all(&session) {
+    for (name, result) in find(&session) {
         match result {
-            Ok(program) => entries.push((name, Ok(program.describe()))),
+            Ok(description) => entries.push((name, Ok(description))),
             Err(Stop::Environment(error)) => entries.push((name, Err(error))),
             Err(_) => {}
         }
     }
 
     entries
-}
-
-fn find_all(session: &Session<'_>) -> Vec<(&'static str, Result<Program, Stop>)> {
-    let mut found = Vec::from(tool::LINTERS.map(|tool| (tool.name(), session.find(tool))));
-    let engine = container::engine::first_usable(session, Ok);
-    found.push(("docker or podman", engine));
-    found
 }

@@ -2,7 +2,8 @@
 //!
 //! A check never touches the learner's own infrastructure. `session` gives every tool a copy of the
 //! files and an isolated environment, and `server` starts throwaway servers on loopback. Only
-//! `container` uses something of the learner's, which is the container engine on their machine.
+//! `container` uses something of the learner's, which is the container engine or the kind cluster on their
+//! machine. `stage` runs the same code for the stages that count, when the learner asks for them.
 
 mod container;
 mod inventory;
@@ -15,13 +16,15 @@ mod request;
 mod rust_tests;
 mod server;
 mod session;
+mod stage;
 mod stop;
 mod terraform;
 mod tool;
 
-pub use inventory::inventory;
+pub use inventory::{Installed, inventory, runtime_inventory};
 pub use report::{Outcome, Report, Step};
 pub use request::Request;
+pub use stage::run_stage;
 
 use backlings_base::paths;
 use backlings_base::supervise::{Cancel, Cancelled};

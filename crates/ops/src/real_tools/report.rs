@@ -62,7 +62,7 @@ impl Report {
     pub(super) fn finish(self, result: Result<(), Stop>) -> Result<Self, Cancelled> {
         let outcome = match result {
             Ok(()) => Outcome::Passed,
-            Err(Stop::Rejected) => Outcome::Failed,
+            Err(Stop::Rejected | Stop::Fault(_)) => Outcome::Failed,
             Err(Stop::Unsupported(reason)) => Outcome::Unsupported(reason),
             Err(Stop::CompileFailed) => Outcome::CompileFailed,
             Err(Stop::Environment(error)) => Outcome::Environment(error),

@@ -9,7 +9,7 @@ use std::time::Duration;
 use backlings_base::fs_util::{self, create_parent};
 use backlings_base::logging::LogError as _;
 use backlings_base::supervise::{self, Cancel, ExitKind, Job, Limits, Supervisor, Termination};
-use backlings_course::File;
+use backlings_course::{File, RuntimeTest};
 use backlings_judge::EnvironmentError;
 use backlings_judge::external::{cannot_listen, empty_env};
 use backlings_offline::Blackhole;
@@ -64,6 +64,8 @@ pub(super) struct Session<'a> {
     pub(super) supervisor: Supervisor,
     pub(super) cancel: &'a Cancel,
     pub(super) on_step: &'a dyn Fn(&str),
+    /// What an image has passed so far. Only a stage's verdict uses this.
+    pub(super) passed_tests: Vec<RuntimeTest>,
     dir: PathBuf,
     blackhole: Blackhole,
     report: Report,
@@ -90,6 +92,7 @@ impl<'a> Session<'a> {
             supervisor: Supervisor::from_current_exe()?,
             cancel,
             on_step,
+            passed_tests: Vec::new(),
             dir,
             blackhole: Blackhole::start("Blocked by backlings")
                 .map_err(|error| cannot_listen(&error))?,
@@ -151,7 +154,7 @@ impl<'a> Session<'a> {
             command = command.env(name, value);
         }
 
-        let step = self.run(&command)?;
+        let step = self.run_quietly(&command)?;
         if !step.passed {
             let last = step.output.trim().lines().last().unwrap_or("no output");
             return Err(Stop::Environment(tool.problem(format!(
@@ -188,8 +191,12 @@ impl<'a> Session<'a> {
 
     /// Runs a command without recording it.
     pub(super) fn run(&self, command: &Command<'_>) -> Result<Step, Stop> {
+        (self.on_step)(&command.line());
+        self.run_quietly(command)
+    }
+
+    fn run_quietly(&self, command: &Command<'_>) -> Result<Step, Stop> {
         let line = command.line();
-        (self.on_step)(&line);
         let job = self.job(command);
         let outcome = self.supervisor.run(&job, self.cancel, &mut |_, _| {})?;
 

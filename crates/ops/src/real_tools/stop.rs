@@ -2,11 +2,15 @@
 
 use backlings_judge::{EnvironmentError, JudgeError};
 
+use super::container::Fault;
+
 /// The reason that a check ended early.
 #[derive(Debug)]
 pub(super) enum Stop {
     /// A tool rejected the files.
     Rejected,
+    /// The learner's image, manifest or service doesn't work.
+    Fault(Fault),
     /// The files can't be checked in isolation.
     Unsupported(String),
     /// The learner's Rust code doesn't compile.

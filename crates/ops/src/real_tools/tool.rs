@@ -1,6 +1,7 @@
 //! The real tools: where to find them, which versions work and how to install them.
 
 pub(super) use backlings_judge::external::tool::{Program, Tool, Version};
+pub(super) use backlings_judge::labs::containers::{DOCKER, KIND, PODMAN};
 pub(super) use backlings_judge::labs::kubernetes::{ETCD, KUBE_APISERVER, KUBECTL, OPENSSL};
 pub(super) use backlings_judge::labs::prometheus::PROMTOOL;
 pub(super) use backlings_judge::labs::terraform::TERRAFORM;
@@ -23,17 +24,6 @@ pub(super) const COMPOSE: Tool = Tool {
     ],
     version_args: &["version"],
     ..tool(&["docker-compose"], Version(2, 24, 0))
-};
-const INSTALL_ENGINE: &str = "apt install podman (macOS: install Docker Desktop)";
-/// The minimum also rules out a `docker` command that is really Podman.
-pub(super) const DOCKER: Tool = Tool {
-    install: INSTALL_ENGINE,
-    ..tool(&["docker"], Version(20, 10, 0))
-};
-pub(super) const PODMAN: Tool = Tool {
-    install: INSTALL_ENGINE,
-    upgrade: Some("upgrade Podman, or install Docker"),
-    ..tool(&["podman"], Version(4, 3, 0))
 };
 
 /// The tools that no lab uses, in the order that `doctor` lists them.

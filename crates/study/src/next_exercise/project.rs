@@ -98,6 +98,11 @@ pub fn credited_stages<'c>(
     progress: &Progress,
     stage: &Exercise,
 ) -> Vec<&'c Exercise> {
+    // Such a stage runs no regression tests.
+    if stage.runs_on_request() {
+        return Vec::new();
+    }
+
     let mut earlier = course.earlier_stages(stage);
     earlier.retain(|it| !progress.is_bypassed(&it.name));
     earlier

@@ -48,6 +48,7 @@ pub(super) fn describe(list: &ExerciseList, exercise: &Exercise, progress: &Prog
         path: exercise.edit_path(),
         files: exercise.files.clone(),
         has_real_tool: exercise.real.is_some(),
+        runs_on_request: exercise.runs_on_request(),
         kind: kind(list, exercise, progress),
         hints: exercise.hints.clone(),
     }

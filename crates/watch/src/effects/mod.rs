@@ -124,6 +124,7 @@ impl EffectRunner {
         match effect {
             Effect::Watch(item) => events = self.watch(item),
             Effect::Judge(id, item, plan) => events = self.judge(id, item, plan),
+            Effect::AwaitRequest(item) => events = self.await_request(item),
             Effect::Add(name) => {
                 if let Some(exercise) = self.exercise_list.add(&name) {
                     let item = items::describe(&self.exercise_list, exercise, self.progress());
@@ -394,7 +395,7 @@ impl EffectRunner {
                 events.push(Event::StageCheck(CheckEvent::Postponed));
                 return events;
             }
-        } else if self.checks.is_using(self.exercise(item)) {
+        } else if self.checks.is_in_the_way_of(self.exercise(item)) {
             events.extend(self.checks.stop(CheckEvent::Stopped));
         }
 
@@ -402,6 +403,17 @@ impl EffectRunner {
             Ok(more) => events.extend(more),
             Err(why) => events.push(Event::Unreadable(why)),
         }
+        events
+    }
+
+    /// Does what a run does besides judging: it follows the files, and lets a waiting stage's check go on.
+    fn await_request(&mut self, item: usize) -> Vec<Event> {
+        self.has_just_arrived = false;
+        self.worker.cancel();
+
+        let mut events = Vec::from_iter(self.files.read().err().map(Event::Unreadable));
+        events.extend(self.update_check());
+        events.extend(self.restore_tests(item));
         events
     }
 
@@ -419,7 +431,8 @@ impl EffectRunner {
             .inspect_err(|why| log::info!("run {id} can't start: {why}"))?;
 
         let mut events = Vec::new();
-        if answers::is_untouched(self.working_copy(item), &sources) {
+        let is_requested = self.exercise(item).runs_on_request();
+        if !is_requested && answers::is_untouched(self.working_copy(item), &sources) {
             events.push(Event::Untouched);
         }
         events.push(Event::CodeOffers(Box::new(self.code_offers(item))));
@@ -458,7 +471,7 @@ impl EffectRunner {
                 on_disk: None,
             });
         }
-        if self.checks.is_using(exercise) {
+        if self.checks.is_in_the_way_of(exercise) {
             return Some(Event::StageCheck(CheckEvent::Postponed));
         }
 

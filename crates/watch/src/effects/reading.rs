@@ -143,6 +143,10 @@ impl EffectRunner {
         let course = self.course();
         let exercise = self.exercise(item);
 
+        if let Some(reason) = course.why_no_solution(exercise) {
+            return Ok(Event::Notice(Notice::info(format!("{reason}."))));
+        }
+
         let title = format!("Solution to {}", exercise.name);
         if let Some(project) = ProjectCode::edited_in(self.working_copy(item)) {
             let language = project.reference_language(self.progress());

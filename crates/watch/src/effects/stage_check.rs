@@ -62,6 +62,11 @@ impl StageChecks {
         running.is_some_and(|running| running.stage.code_dir() == exercise.code_dir())
     }
 
+    /// Returns whether a check keeps the exercise from running. An image has a build of its own.
+    pub(super) fn is_in_the_way_of(&self, exercise: &Exercise) -> bool {
+        self.is_using(exercise) && exercise.runtime().is_none()
+    }
+
     pub(super) fn stop(&mut self, reason: CheckEvent) -> Option<Event> {
         let running = self.running.take()?;
         log::info!("the check of {} was canceled", running.stage.name);

@@ -62,6 +62,8 @@ pub struct Item {
     pub files: Vec<String>,
     /// Whether its tests use a simulator whose real tool can check it too.
     pub has_real_tool: bool,
+    /// Whether its tests only run when the learner asks, and not when they open or save it.
+    pub runs_on_request: bool,
     /// How it is presented.
     pub kind: Kind,
     /// Its hints.
@@ -385,6 +387,8 @@ pub enum Effect {
     Watch(usize),
     /// Judge this item's files on disk, canceling any current run.
     Judge(u64, usize, TestPlan),
+    /// Follow this item's files without judging them, canceling any current run.
+    AwaitRequest(usize),
     /// Add the named exercise to the end of the list.
     Add(String),
     /// Recheck these items, canceling any current run.

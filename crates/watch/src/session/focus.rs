@@ -20,7 +20,7 @@ impl Session {
 
     /// Returns the name of the failing test that the learner can focus on.
     pub(super) fn failure_to_focus(&self) -> Option<&str> {
-        if self.is_not_started() || self.passed.is_some() {
+        if self.is_not_started() || self.passed.is_some() || self.item().runs_on_request {
             return None;
         }
         let verdict = &self.current.verdict.as_ref()?.verdict;
@@ -36,6 +36,11 @@ impl Session {
     pub(super) fn toggle_focus(&mut self) -> Vec<Effect> {
         if self.current.focus.take().is_some() {
             return self.judge();
+        }
+        if self.item().runs_on_request {
+            let text = "This stage's tests are one scenario, so they always run together.";
+            self.notice = Some(Notice::info(text));
+            return Vec::new();
         }
         let Some(test) = self.failure_to_focus().map(str::to_string) else {
             self.notice = Some(Notice::info("There is no failing test to focus on."));

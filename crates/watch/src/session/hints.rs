@@ -122,6 +122,7 @@ impl Session {
     pub(crate) fn offers_solution(&self) -> bool {
         let next = feedback::next_hint(&self.offered_hints(), &self.current.hints, &[]);
         let counts_as_help = self.current.details.solution_access != SolutionAccess::Free;
-        next.is_none() && !self.is_disabled(Action::Solution) && counts_as_help
+        let is_available = !self.is_disabled(Action::Solution) && !self.item().runs_on_request;
+        next.is_none() && is_available && counts_as_help
     }
 }

@@ -196,6 +196,9 @@ impl Session {
             Action::Next => effects.extend(self.next()),
             Action::Project => effects.push(self.toggle_project()),
             Action::List => effects.push(self.open_list()),
+            Action::Run | Action::RealCheck if self.is_request(action) => {
+                effects.extend(self.run_on_request());
+            }
             Action::Run => effects.extend(self.judge()),
             Action::Focus => effects.extend(self.toggle_focus()),
             Action::ShowOutput => effects.extend(self.toggle_output()),
@@ -232,6 +235,14 @@ impl Session {
         effects
     }
 
+    /// Whether an action asks to run a stage that waits for that. On the pass screen of an exercise that
+    /// has a real tool, the key for that tool keeps its meaning.
+    fn is_request(&self, action: Action) -> bool {
+        let is_for_real_tool = self.items[self.shown_item()].has_real_tool;
+        let is_run = action == Action::Run || (action == Action::RealCheck && !is_for_real_tool);
+        is_run && self.item().runs_on_request
+    }
+
     /// Whether an occasional key has something to do right now.
     pub(crate) fn applies(&self, action: Action) -> bool {
         let agenda = self.agenda.as_ref();
@@ -243,7 +254,9 @@ impl Session {
             Action::Run => self.passed.is_none() && !self.is_not_started(),
             Action::Focus => has_failure || self.current.focus.is_some(),
             Action::ShowOutput => has_failure || self.show_output,
-            Action::RealCheck => self.items[self.shown_item()].has_real_tool,
+            Action::RealCheck => {
+                self.items[self.shown_item()].has_real_tool || self.is_request(action)
+            }
             Action::GoTo => self.destination().is_some(),
             Action::Join => {
                 self.is_at_open_stage()
@@ -271,7 +284,8 @@ impl Session {
         let applies_to_current = matches!(
             action,
             Action::Chapter | Action::Run | Action::Undo | Action::Join | Action::Open
-        ) || (action == Action::Inspect && self.has_statement());
+        ) || (action == Action::Inspect && self.has_statement())
+            || self.is_request(action);
 
         if applies_to_current {
             self.go_on()

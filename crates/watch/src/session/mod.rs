@@ -15,6 +15,7 @@ mod layout;
 mod list;
 mod measurements;
 mod moving;
+mod on_request;
 mod opening;
 mod own_main;
 mod pager;
@@ -510,7 +511,15 @@ impl Session {
         chapter.is_some() && !self.items.iter().any(known)
     }
 
+    /// Judges the current exercise's files, unless it only runs on request.
     fn judge(&mut self) -> Vec<Effect> {
+        if self.item().runs_on_request {
+            return self.await_request();
+        }
+        self.start_run()
+    }
+
+    fn start_run(&mut self) -> Vec<Effect> {
         if std::mem::take(&mut self.current.untouched) {
             self.current.verdict = None;
         }

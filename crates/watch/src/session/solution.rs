@@ -11,7 +11,7 @@ impl Session {
     pub(super) fn solution(&mut self) -> Vec<Effect> {
         let item = self.shown_item();
         let access = self.current.details.solution_access;
-        if self.passed.is_some() || access == SolutionAccess::Free {
+        if self.passed.is_some() || access == SolutionAccess::Free || self.item().runs_on_request {
             return vec![Effect::LoadSolution(item)];
         }
         if access == SolutionAccess::InReview || self.offers_solution() {

@@ -1,5 +1,6 @@
 //! The judge's thread. It runs one job at a time, and a new job cancels any running or queued job.
 
+use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::iter;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
@@ -13,6 +14,7 @@ use backlings_judge::{
     Fingerprints, JudgeStep, OwnMain, PassCache, Rechecked, Request, Sources, TestPlan, Verdict,
     disk_use, linters, needed_servers,
 };
+use backlings_ops::real_tools::run_stage;
 use backlings_study::note::Audience;
 use backlings_ui::verdict::ViewOptions;
 use backlings_workspace::judging::{self, Annotated};
@@ -205,13 +207,13 @@ impl WorkerThread {
         let judge = self.shared.judge.with_plan(plan);
         let request = judge.request(course, exercise, &sources, cancel);
 
-        let mut last_step: Option<JudgeStep> = None;
+        let last_step: RefCell<Option<JudgeStep>> = RefCell::default();
         let mut on_step = |step: JudgeStep| {
             if let JudgeStep::PartPassed(verdict) = step {
                 let judged = Judged::so_far(*verdict, sources.clone());
                 return self.shared.send(Message::PartPassed(id, Arc::new(judged)));
             }
-            if last_step.replace(step.clone()).as_ref() == Some(&step) {
+            if last_step.replace(Some(step.clone())).as_ref() == Some(&step) {
                 return;
             }
 
@@ -228,7 +230,13 @@ impl WorkerThread {
 
         let name = &exercise.name;
         log::info!("run {id} of {name} started");
-        let Ok(verdict) = request.judge_once(&mut on_step) else {
+        let state = self.shared.workspace.state();
+        let verdict = match exercise.runtime() {
+            // The session only submits such a stage when the learner asks.
+            Some(runtime) => run_stage(&request, runtime, &state, cancel, &on_step),
+            None => request.judge_once(&mut on_step),
+        };
+        let Ok(verdict) = verdict else {
             log::info!("run {id} of {name} was canceled");
             return None;
         };

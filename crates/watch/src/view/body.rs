@@ -94,6 +94,11 @@ fn main_lines(session: &Session, rows: usize) -> Vec<String> {
         pass::lines(session, passed, rows)
     } else if session.finished {
         markdown::lines(&session.farewell, session.size.width, &session.style)
+    } else if let Some(reminder) = session.request_reminder()
+        && session.current.verdict.is_none()
+        && session.current.read_error.is_none()
+    {
+        before_request(session, &reminder, rows)
     } else if session.is_not_started() && session.item().has_dashboard() {
         new_incident(session, rows)
     } else if session.is_not_started() {
@@ -104,6 +109,17 @@ fn main_lines(session: &Session, rows: usize) -> Vec<String> {
         part_pass::lines(session, rows)
             .unwrap_or_else(|| with_verdict(session, Rows::default(), rows).lines)
     }
+}
+
+/// Renders the statement of a stage that waits for the learner to start it.
+fn before_request(session: &Session, reminder: &Notice, rows: usize) -> Vec<String> {
+    let mut above = Rows::default();
+    if let Some(blocker) = previous_stage_reminder(session) {
+        above.add(session, &blocker);
+    }
+    above.lines.extend(notice::full_width(session, reminder));
+
+    task::with_statement(session, above, rows)
 }
 
 /// The tests can't run, but the learner can already read the statement.
@@ -402,6 +418,7 @@ fn remark(session: &Session, rows: usize) -> Option<Notice> {
         .or_else(|| previous_stage_reminder(session))
         .or_else(|| starting_code_offer(session))
         .or_else(|| broken_part_remark(session))
+        .or_else(|| session.request_reminder())
 }
 
 /// Renders a run that has passed the exercise's own tests and is busy with the others.

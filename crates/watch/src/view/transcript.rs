@@ -248,7 +248,8 @@ fn introduction(session: &Session) -> Vec<String> {
     let details = &session.current.details;
 
     let mut lines = message(&format!("Exercise {}: {}", item.name, item.title));
-    if session.is_at_start() && !details.statement.is_empty() {
+    let is_new = session.is_at_start() || (item.runs_on_request && !session.is_done(item));
+    if is_new && !details.statement.is_empty() {
         lines.push(String::new());
         lines.extend(prose(markdown::without_title(&details.statement), session));
         lines.push(String::new());
@@ -269,6 +270,12 @@ fn introduction(session: &Session) -> Vec<String> {
         "show"
     };
     lines.push(format!("Edit {}", paths::shown(&item.path)));
+    if item.runs_on_request {
+        lines.extend(message(&format!(
+            "Saving doesn't run this stage. Run `backlings run {}` to build and test your image.",
+            item.name
+        )));
+    }
     lines.extend(message(&format!(
         "For help, run `backlings {subcommand}`, `backlings read` or `backlings hint`."
     )));

@@ -49,8 +49,8 @@ pub(crate) fn is_left_out(workspace: &Workspace, version: &Exercise) -> bool {
 
 /// Every command does this for every exercise, so it checks only the file that is installed last.
 pub(crate) fn is_installed(workspace: &Workspace, layout: &Layout, version: &Exercise) -> bool {
-    let tests = version.tests_file();
-    let names = version.files.iter().chain(&version.given).chain([&tests]);
+    let tests = version.has_tests_file().then(|| version.tests_file());
+    let names = version.files.iter().chain(&version.given).chain(&tests);
     let last = names.rev().find(|name| !layout.omits(version, name));
     last.is_none_or(|name| has_base_copy(workspace, version, name))
 }

@@ -46,6 +46,16 @@ pub fn narrow_check(
         on_note(format!("not checked: {exercises} outside your languages"));
     }
 
+    // Not even a filter selects these, because they run the learner's Dockerfile without confinement.
+    for stage in selected.extract_if(.., |it| it.runs_on_request()) {
+        let name = &stage.name;
+        if !filters.is_empty() {
+            on_note(format!(
+                "not checked: {name}, which only runs with `backlings run {name}`"
+            ));
+        }
+    }
+
     // A project is built only on request, because that can take minutes and need the network.
     let mut skipped_stages =
         labs::remove_unless_requested(&mut selected, filters, Exercise::edits_project);

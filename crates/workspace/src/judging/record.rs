@@ -161,6 +161,11 @@ fn counts(
         return true;
     }
 
+    // The learner has asked for this run, and its task is to run the code as it is.
+    if exercise.runs_on_request() {
+        return true;
+    }
+
     (occasion != Occasion::Looking || is_news(exercise, verdict, progress))
         && (verdict.passed() || !answers::is_untouched(copy, sources))
 }

@@ -69,7 +69,7 @@ pub(super) fn is_finished_code(
 /// current one, even if their roadmap doesn't have it.
 fn has_later_stage_left(course: &Course, progress: &Progress, stage: &Exercise) -> bool {
     let mut later_stages = course.later_stages(stage);
-    later_stages.retain(|later| !progress.is_done(&later.name));
+    later_stages.retain(|later| !later.runs_on_request() && !progress.is_done(&later.name));
     if later_stages.is_empty() {
         return false;
     }

@@ -11,11 +11,21 @@ use serde::Deserialize;
 pub struct ContainerCheck {
     /// The project's Kubernetes manifest, which is checked too.
     pub manifest: Option<String>,
-    /// The value of `PORT`, unless the image exposes exactly one port.
+    /// The value of `PORT`, unless the image sets it or exposes exactly one port.
     pub port: u16,
     /// The container's other environment variables.
     #[serde(default)]
     pub env: BTreeMap<String, String>,
+    /// The names of those that come from a Secret. In a cluster, they fill one that the manifest only
+    /// names in `envFrom`.
+    #[serde(default)]
+    pub secrets: Vec<String>,
+    /// The variables that the image should set itself. `--real` supplies those that it doesn't, because
+    /// a manifest could set them, but a stage with `runs_in = "container"` fails.
+    #[serde(default)]
+    pub defaults: BTreeMap<String, String>,
+    /// The variable that names the service's data directory. If the image sets it, a volume is mounted there.
+    pub volume: Option<String>,
     /// The empty directories to mount, which any user can write to.
     #[serde(default)]
     pub tmpfs: Vec<String>,
@@ -24,6 +34,9 @@ pub struct ContainerCheck {
     /// The requests to send after that, in order.
     #[serde(default)]
     pub requests: Vec<HttpCheck>,
+    /// The requests that show that the data has outlived the container or the pod.
+    #[serde(default)]
+    pub after_restart: Vec<HttpCheck>,
     /// The request that is in flight when the container gets SIGTERM. Only its status is checked.
     pub in_flight: HttpCheck,
 }
@@ -50,7 +63,8 @@ pub struct HttpCheck {
 
 impl ContainerCheck {
     pub(crate) fn validate(&self) -> Result<(), String> {
-        let mut requests = self.requests.iter().chain([&self.health, &self.in_flight]);
+        let requests = self.requests.iter().chain(&self.after_restart);
+        let mut requests = requests.chain([&self.health, &self.in_flight]);
         if requests.any(|request| !request.path.starts_with('/')) {
             return Err("every `path` in `real` must start with a slash".into());
         }

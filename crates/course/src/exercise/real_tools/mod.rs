@@ -3,3 +3,4 @@
 pub(crate) mod container_check;
 pub(crate) mod lab;
 pub(crate) mod real_check;
+pub(crate) mod runtime;

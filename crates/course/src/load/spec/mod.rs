@@ -15,8 +15,8 @@ use crate::exercise::{EquivalentMutant, is_error_code};
 use crate::manifest::Manifest;
 use crate::{
     Bundle, Companion, Complexity, Difficulty, Divisions, Exercise, ExerciseKind, ExerciseLimits,
-    Hint, LabServer, Language, Parts, ProjectTests, RealCheck, Runner, Stage, Ticket, Utility,
-    causes, hints, names,
+    Hint, LabServer, Language, Parts, ProjectTests, RealCheck, Runner, Runtime, Stage, Ticket,
+    Utility, causes, hints, names,
 };
 
 const PROJECT: &str = "`kind = \"stage\"` and `project` must be used together";
@@ -94,6 +94,7 @@ pub(super) struct Spec {
     side: bool,
     #[serde(default)]
     optional: bool,
+    runs_in: Option<Runtime>,
     patch: Option<Shortcut>,
     companion: Option<Companion>,
     after: Option<String>,
@@ -174,6 +175,12 @@ impl Spec {
         if self.optional && !self.side {
             return Err("`optional` needs `side = true`".into());
         }
+        if self.runs_in.is_some() && !self.side {
+            return Err("`runs_in` needs `side = true`".into());
+        }
+        if self.runs_in.is_some() && (self.real.is_some() || !self.part.is_empty()) {
+            return Err("a stage with `runs_in` can't have `real` or parts".into());
+        }
         if self.patch.is_some() && self.kind != KindKey::Stage {
             return Err("only a stage can have `patch`".into());
         }
@@ -191,6 +198,7 @@ impl Spec {
                 listed_by: manifest.roadmaps_with_step(name),
                 companion: self.companion.clone(),
                 shortcut: self.patch.clone(),
+                runtime: self.runs_in,
             }),
             (KindKey::Incident, None) => {
                 self.reject_project_keys()?;

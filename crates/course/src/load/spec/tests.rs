@@ -69,3 +69,18 @@ fn a_key_for_another_kind_of_version_is_rejected() {
         assert!(error.to_string().contains(&format!("`{key}`")), "{error}");
     }
 }
+
+#[test]
+fn only_a_side_stage_without_checks_of_its_own_can_run_in_a_container() {
+    for (keys, expected) in [
+        ("", "needs `side = true`"),
+        (
+            "side = true\nreal.check = 'dockerfile'",
+            "can't have `real`",
+        ),
+    ] {
+        let keys = format!("kind = 'stage'\nruns_in = 'container'\n{keys}");
+        let error = go_version(&keys, "").unwrap_err();
+        assert!(error.to_string().contains(expected), "{error}");
+    }
+}

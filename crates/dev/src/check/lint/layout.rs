@@ -159,7 +159,9 @@ fn exercise_files(course: &Course, exercise: &Exercise, diffs: Vec<String>) -> V
         }
     }
 
-    names.push(exercise.tests_file());
+    if exercise.has_tests_file() {
+        names.push(exercise.tests_file());
+    }
     names.push("exercise.toml".into());
     names
 }

@@ -28,6 +28,7 @@ pub(super) fn exercise(course: &Course, stage: &Exercise) -> Vec<Finding> {
         ExerciseKind::Stage(settings) => {
             findings.extend(side_stage(course, stage, settings));
             findings.extend(companion(course, stage));
+            findings.extend(runtime(course, stage));
         }
         ExerciseKind::Ticket(ticket) => findings.extend(regression_test(course, stage, ticket)),
         ExerciseKind::Code(_) | ExerciseKind::Files | ExerciseKind::Incident(_) => {}
@@ -125,6 +126,11 @@ fn companion(course: &Course, exercise: &Exercise) -> Option<Finding> {
     Some(Finding::new(Rule::Files, exercise.dir(), what))
 }
 
+fn runtime(course: &Course, stage: &Exercise) -> Option<Finding> {
+    let what = course.runtime_settings(stage, stage.runtime()?).err()?;
+    Some(Finding::new(Rule::Files, stage.dir(), what))
+}
+
 fn side_stage(course: &Course, exercise: &Exercise, stage: &Stage) -> Option<Finding> {
     if !stage.side || course.previous_stage(exercise).is_some() {
         return None;
@@ -191,7 +197,9 @@ fn stage_diffs(course: &Course, stage: &Exercise, project: &Project) -> Diffs {
         if let Some(path) = course.map_path(stage, language) {
             diffs.in_exercise_dir.push(path[dir.len()..].into());
         }
-        if language == project.default_language() || course.has_reference(stage, language) {
+        let may_have_reference =
+            language == project.default_language() || course.has_reference(stage, language);
+        if may_have_reference && stage.runtime().is_none() {
             diffs
                 .in_solution_dir
                 .push(format!("{}.diff", language.name()));

@@ -19,6 +19,7 @@ pub enum Package {
     Rabbitmq,
     Kafka,
     Kubernetes,
+    Kind,
     Prometheus,
     Terraform,
     Actionlint,
@@ -28,12 +29,13 @@ pub enum Package {
 }
 
 /// Each package with the name of its product, which is also that of its subdirectory.
-const NAMES: [(Package, &str); 11] = [
+const NAMES: [(Package, &str); 12] = [
     (Package::Postgres, "postgresql"),
     (Package::Redis, "redis"),
     (Package::Rabbitmq, "rabbitmq"),
     (Package::Kafka, "kafka"),
     (Package::Kubernetes, "kubernetes"),
+    (Package::Kind, "kind"),
     (Package::Prometheus, "prometheus"),
     (Package::Terraform, "terraform"),
     (Package::Actionlint, "actionlint"),
@@ -64,6 +66,7 @@ impl Package {
             Self::Rabbitmq => "340 MB",
             Self::Kafka => "600 MB",
             Self::Kubernetes => "650 MB",
+            Self::Kind => "10 MB",
             Self::Prometheus => "400 MB",
             Self::Terraform => "1.9 GB",
             Self::Actionlint => "10 MB",
@@ -74,7 +77,7 @@ impl Package {
     }
 
     pub fn needs_micromamba(self) -> bool {
-        self != Self::Prometheus
+        !matches!(self, Self::Kind | Self::Prometheus)
     }
 }
 
@@ -119,11 +122,7 @@ impl Installer {
             version("micromamba"),
             self.platform.conda_name()
         );
-        let file = &self.micromamba;
-        Some(vec![
-            format!("curl -fL --create-dirs -o {file} {url}"),
-            format!("chmod +x {file}"),
-        ])
+        Some(download(&url, &self.micromamba))
     }
 
     /// Returns the commands that install `package`, or `None` if it isn't built for the platform.
@@ -150,6 +149,12 @@ impl Installer {
                     }
                     Platform::MacIntel => return None,
                 }
+            }
+            Package::Kind => {
+                let platform = self.platform.go_name();
+                let version = version("kind");
+                let url = format!("https://kind.sigs.k8s.io/dl/v{version}/kind-{platform}");
+                download(&url, &format!("{prefix}/bin/kind"))
             }
             // conda-forge's Prometheus is too old, and it has no Alertmanager.
             Package::Prometheus => {
@@ -194,6 +199,14 @@ impl Installer {
 fn kafka_archive() -> String {
     let version = version("kafka");
     format!("https://archive.apache.org/dist/kafka/{version}/kafka_2.13-{version}.tgz")
+}
+
+/// Downloads a program that is a single file.
+fn download(url: &str, file: &str) -> Vec<String> {
+    vec![
+        format!("curl -fL --create-dirs -o {file} {url}"),
+        format!("chmod +x {file}"),
+    ]
 }
 
 /// Unlike a browser, curl doesn't quarantine a download, so macOS lets the programs run.

@@ -1,8 +1,10 @@
-//! Runs `docker` or `podman`.
+//! Runs `docker`, `podman`, `kind` or `kubectl`.
 //!
 //! These commands don't run under the supervisor, because it would kill the helper processes that
 //! Podman leaves running for a container, and give a canceled build no chance to clean up.
 
+use std::ffi::OsString;
+use std::fmt::Display;
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _, SeekFrom};
 use std::path::Path;
@@ -10,7 +12,9 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 
 use backlings_base::supervise::{self, Cancel};
+use backlings_base::text::one_line;
 use backlings_judge::EnvironmentError;
+use tempfile::NamedTempFile;
 
 use super::poll::poll;
 use crate::real_tools::report::Step;
@@ -38,27 +42,54 @@ const INHERITED: [&str; 15] = [
 ];
 
 const TIMEOUT: Duration = Duration::from_secs(120);
-const BUILD_TIMEOUT: Duration = Duration::from_secs(3600);
+/// The limit for building or copying an image.
+const LONG_TIMEOUT: Duration = Duration::from_secs(3600);
 /// How long an interrupted command may take to clean up.
 const INTERRUPT_TIMEOUT: Duration = Duration::from_secs(30);
 /// How many bytes to keep from the end of a command's output.
-const KEPT_OUTPUT: u64 = 128 << 10;
+const KEPT_OUTPUT: u64 = 1 << 20;
 
-/// The command-line client of a container engine.
-pub(super) struct Client {
-    pub(super) program: Program,
-    env: Vec<(&'static str, String)>,
+/// The command-line client of a container engine or a cluster.
+pub(in crate::real_tools) struct Client {
+    pub(in crate::real_tools) program: Program,
+    env: Vec<(&'static str, OsString)>,
+    /// What to suggest if a command fails through no fault of the learner's.
+    remedy: String,
 }
 
 impl Client {
     pub(super) fn new(program: Program) -> Self {
-        let env = Vec::new();
-        Self { program, env }
+        Self {
+            program,
+            env: Vec::new(),
+            remedy: String::new(),
+        }
     }
 
-    pub(super) fn env(mut self, name: &'static str, value: &str) -> Self {
+    pub(super) fn env(mut self, name: &'static str, value: impl Into<OsString>) -> Self {
         self.env.push((name, value.into()));
         self
+    }
+
+    pub(super) fn with_remedy(self, remedy: String) -> Self {
+        Self { remedy, ..self }
+    }
+
+    /// Returns a client for a program that runs this one by name, and has to reach the same engine.
+    pub(super) fn caller(&self, program: Program) -> Self {
+        let path = std::env::var_os("PATH").unwrap_or_default();
+        let own_dir = self.program.path.parent().map(Path::to_path_buf);
+        let dirs = own_dir.into_iter().chain(std::env::split_paths(&path));
+
+        let client = Self {
+            program,
+            env: self.env.clone(),
+            remedy: self.remedy.clone(),
+        };
+        match std::env::join_paths(dirs) {
+            Ok(path) => client.env("PATH", path),
+            Err(_) => client,
+        }
     }
 
     pub(super) fn is_podman(&self) -> bool {
@@ -67,32 +98,55 @@ impl Client {
 
     /// Runs a short command. It can't be canceled, so it never creates anything after the cleanup.
     pub(super) fn run(&self, args: &[&str]) -> Result<Step, Stop> {
-        self.step(args, &mut self.command(args), TIMEOUT, &Cancel::new())
+        let command = &mut self.command(args);
+        self.step(args, command, TIMEOUT, &Cancel::new(), &|_| {})
     }
 
-    /// Runs a build in `dir`.
-    pub(super) fn build(&self, args: &[&str], dir: &Path, cancel: &Cancel) -> Result<Step, Stop> {
+    /// Runs a build in `dir`. `on_output` gets the end of the output so far, several times a second.
+    pub(super) fn build(
+        &self,
+        args: &[&str],
+        dir: &Path,
+        cancel: &Cancel,
+        on_output: &dyn Fn(&str),
+    ) -> Result<Step, Stop> {
         let mut command = self.command(args);
+        command.current_dir(dir);
         #[cfg(unix)]
         if self.is_podman() {
             ignore_hangups(&mut command);
         }
-        self.step(args, command.current_dir(dir), BUILD_TIMEOUT, cancel)
+        self.step(args, &mut command, LONG_TIMEOUT, cancel, on_output)
     }
 
-    /// Returns the standard output of a short command that only fails if the engine has a problem.
+    /// Runs a command that copies an image, and only fails if the machine has a problem.
+    pub(super) fn transfer(&self, args: &[&str], cancel: &Cancel) -> Result<(), Stop> {
+        let step = self.step(args, &mut self.command(args), LONG_TIMEOUT, cancel, &|_| {})?;
+        if step.passed {
+            return Ok(());
+        }
+
+        let remedy = "Check the free disk space, and that the cluster is running.";
+        let what = self.describe_failure(args, one_line(&step.output));
+        Err(EnvironmentError::new(what, remedy).into())
+    }
+
+    /// Returns the standard output of a short command that only fails if the machine has a problem.
     pub(super) fn query(&self, args: &[&str]) -> Result<String, Stop> {
         let run = || -> io::Result<String> {
             let out = tempfile::tempfile()?;
             let err = tempfile::tempfile()?;
-            let status = execute(&mut self.command(args), &out, &err, TIMEOUT, &Cancel::new())?;
-            if status.success() {
-                read_end(&out)
-            } else {
-                Err(io::Error::other(read_end(&err)?))
+            let child = spawn(&mut self.command(args), &out, &err)?;
+            if wait(child, TIMEOUT, &Cancel::new(), &|| {})?.success() {
+                return read_end(&out);
             }
+
+            // kubectl logs each retry before its actual error.
+            let errors = read_end(&err)?;
+            let last_error = errors.lines().next_back().unwrap_or("no output");
+            Err(io::Error::other(last_error))
         };
-        run().map_err(|error| self.failure(args, &error))
+        run().map_err(|error| self.failure(args, error))
     }
 
     fn step(
@@ -101,15 +155,22 @@ impl Client {
         command: &mut Command,
         timeout: Duration,
         cancel: &Cancel,
+        on_output: &dyn Fn(&str),
     ) -> Result<Step, Stop> {
-        let step = tempfile::tempfile().and_then(|log| {
-            let passed = execute(command, &log, &log, timeout, cancel)?.success();
-            Ok(Step::new(self.line(args), passed, read_end(&log)?))
+        let step = NamedTempFile::new().and_then(|log| {
+            // The child shares the offset of the first handle, so reading needs another.
+            let reader = log.reopen()?;
+            let log = log.into_file();
+            let report_output = || on_output(&read_end(&reader).unwrap_or_default());
+
+            let child = spawn(command, &log, &log)?;
+            let passed = wait(child, timeout, cancel, &report_output)?.success();
+            Ok(Step::new(self.line(args), passed, read_end(&reader)?))
         });
         if cancel.is_cancelled() {
             return Err(Stop::Cancelled);
         }
-        step.map_err(|error| self.failure(args, &error))
+        step.map_err(|error| self.failure(args, error))
     }
 
     fn command(&self, args: &[&str]) -> Command {
@@ -129,28 +190,41 @@ impl Client {
         format!("{} {}", self.program.name, args.join(" "))
     }
 
-    fn failure(&self, args: &[&str], error: &io::Error) -> Stop {
-        let name = self.program.name;
-        Stop::Environment(EnvironmentError::new(
-            format!("`{name} {}` failed: {error}", args[0]),
-            format!("start the engine, and check that `{name} run` works without sudo"),
-        ))
+    /// Returns the environment error for a command that has failed.
+    pub(super) fn failure(&self, args: &[&str], error: impl Display) -> Stop {
+        EnvironmentError::new(self.describe_failure(args, error), &self.remedy).into()
+    }
+
+    fn describe_failure(&self, args: &[&str], error: impl Display) -> String {
+        format!("`{} {}` failed: {error}", self.program.name, args[0])
     }
 }
 
-/// Runs a command. Its output goes to files, because a helper process could keep a pipe open.
-fn execute(
-    command: &mut Command,
-    out: &File,
-    err: &File,
+/// Starts a command. Its output goes to files, because a helper process could keep a pipe open.
+fn spawn(command: &mut Command, out: &File, err: &File) -> io::Result<Child> {
+    command.stdout(out.try_clone()?).stderr(err.try_clone()?);
+    supervise::start(command)
+}
+
+/// Waits for a child, and calls `meanwhile` whenever it finds it still running.
+fn wait(
+    mut child: Child,
     timeout: Duration,
     cancel: &Cancel,
+    meanwhile: &dyn Fn(),
 ) -> io::Result<ExitStatus> {
-    command.stdout(out.try_clone()?).stderr(err.try_clone()?);
     let started = Instant::now();
-    let mut child = supervise::start(command)?;
-
-    let status = wait(&mut child, timeout, cancel);
+    let exit = poll(timeout, cancel, || {
+        let status = child.try_wait().transpose();
+        if status.is_none() {
+            meanwhile();
+        }
+        Ok(status)
+    });
+    let status = match exit {
+        Ok(Some(status)) => status,
+        _ => interrupt(&mut child).and(Err(io::ErrorKind::TimedOut.into())),
+    };
 
     let seconds = started.elapsed().as_secs_f64();
     match &status {
@@ -161,13 +235,9 @@ fn execute(
     status
 }
 
-/// Waits for a child. After a timeout or a cancellation, it is interrupted and then killed.
-fn wait(child: &mut Child, timeout: Duration, cancel: &Cancel) -> io::Result<ExitStatus> {
-    if let Ok(Some(status)) = poll(timeout, cancel, || Ok(child.try_wait().transpose())) {
-        return status;
-    }
-
-    // Whether or not the child exits in time, the result is a timeout.
+/// Asks a child to exit, and kills it if it doesn't.
+fn interrupt(child: &mut Child) -> io::Result<()> {
+    // It makes no difference to the caller whether the child exits in time.
     let _ = poll(INTERRUPT_TIMEOUT, &Cancel::new(), || {
         #[cfg(unix)]
         hang_up(child);
@@ -176,7 +246,7 @@ fn wait(child: &mut Child, timeout: Duration, cancel: &Cancel) -> io::Result<Exi
 
     child.kill()?;
     child.wait()?;
-    Err(io::ErrorKind::TimedOut.into())
+    Ok(())
 }
 
 /// Sends SIGHUP, which makes Podman end a `RUN` command and remove the build's containers. After

@@ -1,46 +1,81 @@
 //! Finds a container engine on this machine, and rules out remote ones without connecting to them.
 
 use backlings_base::logging::LogError as _;
+use backlings_base::text::mentions_any;
 use backlings_judge::EnvironmentError;
+use backlings_judge::labs::containers::no_engine;
 use serde::Deserialize;
 
 use super::client::Client;
 use crate::real_tools::session::Session;
 use crate::real_tools::stop::Stop;
-use crate::real_tools::tool::{self, Program};
+use crate::real_tools::tool::{self, Program, Tool};
+
+/// The engines, in order of preference.
+const ENGINES: [&Tool; 2] = [&tool::DOCKER, &tool::PODMAN];
+
+/// Lowercase messages of a client whose engine has no socket, or doesn't listen on it.
+const NOT_RUNNING: [&str; 3] = [
+    "cannot connect to",
+    "connection refused",
+    "daemon is running",
+];
 
 /// Returns a client for Docker or, if that can't be used, for Podman.
-pub(super) fn connect(session: &Session<'_>) -> Result<Client, Stop> {
-    first_usable(session, |program| {
-        let client = Client::new(program);
-        let client = if client.is_podman() {
-            local_podman(client)?
-        } else {
-            local_docker(client)?
-        };
-        client.query(&["ps", "--quiet"])?;
-        Ok(client)
-    })
+pub(in crate::real_tools) fn connect(session: &Session<'_>) -> Result<Client, Stop> {
+    Ok(usable(session, 1)?.remove(0))
 }
 
-/// Calls `accept` with each installed engine until it succeeds. Otherwise, returns the first error.
-pub(in crate::real_tools) fn first_usable<T>(
-    session: &Session<'_>,
-    accept: impl Fn(Program) -> Result<T, Stop>,
-) -> Result<T, Stop> {
+/// Returns a client for each engine that can be used. There is at least one.
+pub(super) fn connect_all(session: &Session<'_>) -> Result<Vec<Client>, Stop> {
+    usable(session, ENGINES.len())
+}
+
+/// Returns clients for up to `limit` engines. If none can be used, the error is about the first one.
+fn usable(session: &Session<'_>, limit: usize) -> Result<Vec<Client>, Stop> {
+    let mut clients = Vec::new();
     let mut first_problem = None;
-    let engines = [&tool::DOCKER, &tool::PODMAN].into_iter();
-    for engine in engines.filter(|it| !it.candidates().is_empty()) {
-        match session.find(engine).and_then(&accept) {
+    for engine in ENGINES.into_iter().filter(|it| !it.candidates().is_empty()) {
+        match session.find(engine).and_then(open) {
+            Ok(client) => clients.push(client),
             Err(Stop::Environment(problem)) => first_problem = first_problem.or(Some(problem)),
-            result => return result,
+            Err(stop) => return Err(stop),
+        }
+        if clients.len() == limit {
+            break;
         }
     }
 
-    let problem = first_problem.unwrap_or_else(|| {
-        tool::DOCKER.problem("neither docker nor podman was found on the PATH".into())
-    });
-    Err(Stop::Environment(problem))
+    if clients.is_empty() {
+        return Err(first_problem.unwrap_or_else(no_engine).into());
+    }
+    Ok(clients)
+}
+
+/// Returns a client for an engine that is local and running.
+fn open(program: Program) -> Result<Client, Stop> {
+    let name = program.name;
+    let remedy = format!("Start the engine, and check that `{name} ps` works without sudo.");
+    let client = Client::new(program).with_remedy(remedy.clone());
+    let client = if client.is_podman() {
+        local_podman(client)?
+    } else {
+        local_docker(client)?
+    };
+
+    let listing = client.run(&["ps", "--quiet"])?;
+    if listing.passed {
+        return Ok(client);
+    }
+
+    let state = if mentions_any(&listing.output, &NOT_RUNNING) {
+        "isn't running"
+    } else {
+        "can't be used"
+    };
+    let error = listing.output.lines().next().unwrap_or("no output");
+    let what = format!("{name} is installed, but its engine {state} ({error})");
+    Err(EnvironmentError::new(what, remedy).into())
 }
 
 /// Pins the client to Docker's local engine. Fails if Docker is set to use a remote one.
@@ -60,8 +95,8 @@ fn local_docker(client: Client) -> Result<Client, Stop> {
     if !host.starts_with("unix://") {
         return Err(Stop::Environment(EnvironmentError::new(
             format!("Docker is set to use {host}, but backlings only uses a local engine"),
-            "unset DOCKER_HOST and DOCKER_CONTEXT, and select a local context with `docker context \
-             use`",
+            "Unset DOCKER_HOST and DOCKER_CONTEXT, and select a local context with `docker context \
+             use`.",
         )));
     }
 
@@ -103,8 +138,8 @@ fn local_podman(client: Client) -> Result<Client, Stop> {
         }
         _ => Err(Stop::Environment(EnvironmentError::new(
             "Podman is set to use a remote service, but backlings only uses a local engine",
-            "remove `remote = true` from containers.conf or, on macOS, select your Podman machine \
-             with `podman system connection default`",
+            "Remove `remote = true` from containers.conf or, on macOS, select your Podman machine \
+             with `podman system connection default`.",
         ))),
     }
 }

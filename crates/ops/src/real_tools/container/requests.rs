@@ -1,4 +1,4 @@
-//! Sends the course's requests to a container. An error is a sentence for the learner.
+//! Sends the course's requests to a container or a pod.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read as _, Write as _};
@@ -8,27 +8,29 @@ use std::time::Duration;
 use backlings_course::HttpCheck;
 use serde_json::Value;
 
+use super::fault::Fault;
+
 const TIMEOUT: Duration = Duration::from_secs(30);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(5);
 const MAX_BODY_BYTES: u64 = 16 << 10;
 
+/// The reason phrase of the 503 response that minreq makes up if a connection is closed without a reply.
+const NO_STATUS_LINE: &str = "Server did not provide a status line";
+
 /// The API on a port of 127.0.0.1.
+#[derive(Default)]
 pub(super) struct Api {
-    port: u16,
+    /// Each container or pod has another.
+    pub(super) port: u16,
     /// The values that were saved from earlier responses.
     saved: BTreeMap<String, String>,
 }
 
 impl Api {
-    pub(super) fn new(port: u16) -> Self {
-        let saved = BTreeMap::new();
-        Self { port, saved }
-    }
-
     /// Returns whether a request gets any response. A successful connection proves nothing, because
     /// the engine's port forwarder accepts it.
     pub(super) fn responds(&self, check: &HttpCheck) -> bool {
-        self.request(check, PROBE_TIMEOUT).send_lazy().is_ok()
+        self.send(check, PROBE_TIMEOUT).is_ok()
     }
 
     /// Returns the method and the path.
@@ -37,19 +39,26 @@ impl Api {
     }
 
     /// Sends a request and checks its response.
-    pub(super) fn check(&mut self, check: &HttpCheck) -> Result<(), String> {
-        let response = self.request(check, TIMEOUT).send_lazy();
-        let response = response.map_err(|error| format!("There was no response: {error}."))?;
+    pub(super) fn check(&mut self, check: &HttpCheck) -> Result<(), Fault> {
+        let request = self.describe(check);
+        let fault = |what: String| Fault::new(what).with_request(&request);
+
+        let response = self.send(check, TIMEOUT);
+        let response = response.map_err(|why| fault(format!("There was no response: {why}.")))?;
         let status = response.status_code;
 
         let mut body = Vec::new();
         let read_result = io::Read::take(response, MAX_BODY_BYTES).read_to_end(&mut body);
-        read_result.map_err(|error| format!("The response was cut off: {error}."))?;
+        read_result.map_err(|error| fault(format!("The response was cut off: {error}.")))?;
         let body = String::from_utf8_lossy(&body);
 
-        let mismatch = |what: String| format!("Expected {what}, but got {status} {body}");
+        let mismatch =
+            |what: String| fault(format!("Expected {what}.")).with_response(status, &body);
         if status != check.status {
-            return Err(mismatch(format!("status {}", check.status)));
+            return Err(mismatch(format!(
+                "status {}, but got {status}",
+                check.status
+            )));
         }
 
         let json: Value = serde_json::from_str(&body).unwrap_or_default();
@@ -85,6 +94,17 @@ impl Api {
         stream.write_all(&[head.as_bytes(), b"\r\n", first].concat())?;
 
         Ok(InFlight { stream, rest })
+    }
+
+    /// Returns the start of the response, or why there is none.
+    fn send(&self, check: &HttpCheck, timeout: Duration) -> Result<minreq::ResponseLazy, String> {
+        match self.request(check, timeout).send_lazy() {
+            Ok(response) if response.reason_phrase == NO_STATUS_LINE => {
+                Err("the connection was closed without a reply".into())
+            }
+            Ok(response) => Ok(response),
+            Err(error) => Err(error.to_string()),
+        }
     }
 
     fn request(&self, check: &HttpCheck, timeout: Duration) -> minreq::Request {
@@ -128,5 +148,52 @@ impl InFlight<'_> {
         let _ = self.stream.take(MAX_BODY_BYTES).read_to_end(&mut response);
         let response = String::from_utf8_lossy(&response);
         response.split_whitespace().nth(1)?.parse().ok()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::{BufRead as _, BufReader};
+    use std::net::TcpListener;
+
+    use super::*;
+    use crate::real_tools::container::conduit_check;
+
+    /// Returns an API that reads each of two requests, sends `reply` and closes the connection.
+    fn replying(reply: &'static str) -> Api {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
+        let port = listener.local_addr().unwrap().port();
+        std::thread::spawn(move || {
+            for mut stream in listener.incoming().flatten().take(2) {
+                let lines = BufReader::new(&stream).lines().map_while(Result::ok);
+                lines.take_while(|line| !line.is_empty()).for_each(drop);
+                stream.write_all(reply.as_bytes()).unwrap();
+            }
+        });
+
+        Api {
+            port,
+            ..Api::default()
+        }
+    }
+
+    #[test]
+    fn a_connection_that_is_closed_without_a_reply_is_no_response() {
+        let health = conduit_check().health;
+        let mut api = replying("");
+
+        assert!(!api.responds(&health));
+        let fault = api.check(&health).unwrap_err();
+        assert!(!fault.has_response(), "{fault}");
+    }
+
+    #[test]
+    fn a_real_503_is_a_response() {
+        let health = conduit_check().health;
+        let mut api = replying("HTTP/1.1 503 Service Unavailable\r\n\r\n");
+
+        assert!(api.responds(&health));
+        let fault = api.check(&health).unwrap_err();
+        assert_eq!(fault.message, "Expected status 200, but got 503.");
     }
 }

@@ -4,6 +4,7 @@ mod focus;
 mod interview;
 mod keys;
 mod lists;
+mod on_request;
 mod own_main;
 mod pager;
 mod parts;
@@ -35,6 +36,7 @@ pub fn item(name: &str) -> Item {
         place: None,
         is_skipped: false,
         has_real_tool: false,
+        runs_on_request: false,
         other_language: None,
         name: name.into(),
         title: format!("All about {name}"),
