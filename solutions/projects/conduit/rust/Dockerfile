@@ -1,10 +1,13 @@
 # The first stage has the compiler. Only the finished program is copied out of it.
 FROM rust:1.93-bookworm AS build
 WORKDIR /app
+# The dependencies get a layer that stays cached until Cargo.toml or Cargo.lock changes.
 COPY Cargo.toml Cargo.lock ./
+RUN mkdir src && echo 'fn main() {}' > src/main.rs && cargo build --release --locked
 COPY migrations migrations
 COPY src src
-RUN cargo build --release --locked
+# Without `touch`, the real main.rs could look older than the dummy program's build.
+RUN touch src/main.rs && cargo build --release --locked
 
 FROM debian:bookworm-slim
 COPY --from=build /app/target/release/conduit /usr/local/bin/conduit
