@@ -192,23 +192,35 @@ jobs:
           name: release-checks-${{ matrix.shard }}
           path: target/release-checks
 
-  # The test installs Debian's Podman and runs it as root. A container keeps that apart from the runner's own Docker
-  # and Podman.
-  podman:
-    name: Release checks (Podman)
+  # The deep tests of these stages use stand-ins for kind and for the base images, and need a machine with cgroup v1.
+  kind:
+    name: Conduit in ${{ matrix.language }}, with ${{ matrix.engine }} and kind
     if: github.event_name == 'schedule' || inputs.deep
     runs-on: ubuntu-24.04
-    container:
-      image: rust:bookworm
-      options: --privileged --init
     timeout-minutes: 45
-    env:
-      RUSTUP_TOOLCHAIN: stable
+    strategy:
+      fail-fast: false
+      matrix:
+        language: [python, go, rust]
+        engine: [docker]
+        include:
+          - { language: python, engine: podman }
     steps:
       - uses: actions/checkout@v5
       - name: Install Rust
-        run: rustup toolchain install stable --profile minimal
-      - name: Update the package lists
-        run: apt-get update
-      - name: Run the test
-        run: tools/ci/ignored-tests deep_podman program
+        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+      - name: Build backlings
+        run: cargo build --locked
+      - name: Install the kind and the kubectl that doctor recommends
+        run: |
+          kind=$(tools/setup/version.sh kind)
+          kubectl=$(tools/setup/version.sh kubernetes-client)
+          sudo curl -fsSL -o /usr/local/bin/kind "https://kind.sigs.k8s.io/dl/v$kind/kind-linux-amd64"
+          sudo curl -fsSL -o /usr/local/bin/kubectl "https://dl.k8s.io/release/v$kubectl/bin/linux/amd64/kubectl"
+          sudo chmod +x /usr/local/bin/{kind,kubectl}
+      - name: Stop Docker, which backlings would prefer
+        if: matrix.engine == 'podman'
+        run: sudo systemctl stop docker.socket docker.service
+      # Rootless Podman could only run kind's node with delegated cgroups.
+      - name: Run both stages
+        run: sudo -H tools/ci/deploy target/debug/backlings ${{ matrix.language }} ${{ matrix.engine }}

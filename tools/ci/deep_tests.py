@@ -224,7 +224,11 @@ DEEP_TESTS = (
         runs_in_ci=False,
     ),
     DeepTest("deep_real_tools", owns=(*REAL_TOOLS, "*/real_tools/answers/*"), runs_in_ci=False),
-    DeepTest("deep_podman", owns=REAL_TOOLS, runs_in_ci=False),
+    DeepTest(
+        "deep_containers",
+        owns=(*REAL_TOOLS, "tools/setup/containers/*", "*/real_tools/container/deep/*"),
+        runs_in_ci=False,
+    ),
     DeepTest("deep_promtool", owns=(*REAL_TOOLS, "kit/tool-sims/promsim/*"), runs_in_ci=False),
     DeepTest("deep_nightly", owns=("crates/judge/src/deps/*",), runs_in_ci=False),
     DeepTest("deep_wine", owns=("crates/*/windows*", "tools/cross/*"), runs_in_ci=False),

@@ -19,6 +19,9 @@ from deep_tests import test_functions
 
 # The deep tests that a release needs, because nothing else runs these crates' unit tests.
 KIT_TESTS = (REGISTRY_KIT_TEST, "deep_book_crate")
+# Nothing else builds the images of Conduit's Go and Rust references, which takes too long for CI.
+IMAGE_TESTS = "deep_containers_build"
+RELEASE_TESTS = (*KIT_TESTS, IMAGE_TESTS)
 # A release samples one in this many of a topic's exercises, rounded up.
 SAMPLE_RATE = 10
 
@@ -35,14 +38,14 @@ class Step:
 
 def release_steps(version: str) -> list[Step]:
     """Returns the steps that a release has to pass. The version selects the sample."""
-    kit_tests = [step for step in deep_test_steps() if step.name.startswith(KIT_TESTS)]
+    deep_tests = [step for step in deep_test_steps() if step.name.startswith(RELEASE_TESTS)]
     course_steps = without_manual(
         *solution_steps(),
         *reference_steps(),
         *sample_steps(version),
         *part_steps("sample_parts", f"--sample={version}"),
     )
-    return [*program_steps(), *kit_tests, *course_steps]
+    return [*program_steps(), *deep_tests, *course_steps]
 
 
 def all_steps() -> list[Step]:
@@ -165,8 +168,8 @@ def deep_test_steps() -> list[Step]:
         Step(
             function.name,
             deep_test_command(function.target, function.name),
-            needs_root=function.name.startswith("deep_podman"),
-            reads_manual=not function.name.startswith(KIT_TESTS),
+            needs_root=function.name.startswith("deep_containers"),
+            reads_manual=not function.name.startswith(RELEASE_TESTS),
         )
         for function in test_functions()
     ]

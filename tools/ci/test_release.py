@@ -139,6 +139,11 @@ class RealSteps(unittest.TestCase):
             steps["reference_chat_rust"],
         )
 
+    def test_a_release_builds_the_go_and_rust_images(self):
+        steps = commands(release_steps("1.2.3"))
+        for language in ["go", "rust"]:
+            self.assertIn(f"deep_containers_build_the_{language}_reference", steps)
+
     def test_only_the_test_suites_and_the_packages_read_the_manual(self):
         readers = [step.name for step in release_steps("1.2.3") if step.reads_manual]
         self.assertEqual(readers, ["ci", "oldest_rust", "publish_dry_run", "install_from_package"])

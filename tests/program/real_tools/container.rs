@@ -1,4 +1,4 @@
-//! Tests the container check with scripts in place of Docker and Podman. `deep` uses the real Podman.
+//! Tests the container check with scripts in place of Docker and Podman. `deep` uses the real ones.
 
 #[cfg(target_os = "linux")]
 mod deep;

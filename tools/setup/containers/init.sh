@@ -16,8 +16,9 @@ if [ $$ != 1 ]; then
     exit 1
 fi
 
-# Nothing listens here. An engine would replace a loopback address with a public resolver's.
-RESOLVER=192.0.2.1
+# This is an address of the sandbox itself, where nothing listens. An engine would replace a loopback address with a
+# public would replace a loopback address with a public resolver's.
+RESOLVER=198.51.100.1
 
 mount_system() {
     local dir

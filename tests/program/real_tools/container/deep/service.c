@@ -26,7 +26,7 @@ static void respond(int client, const char *id) {
 int main(int argc, char **argv) {
     const char *mode = argv[argc - 1];
     int listener = socket(AF_INET, SOCK_STREAM, 0);
-    struct sockaddr_in address = {AF_INET, htons(atoi(getenv("PORT"))), {htonl(INADDR_LOOPBACK)}};
+    struct sockaddr_in address = {AF_INET, htons(atoi(getenv("PORT"))), {htonl(INADDR_ANY)}};
     if (access(getenv("DATA_DIR"), W_OK) || bind(listener, (void *)&address, sizeof address) || listen(listener, 8)) {
         perror("cannot start");
         return 1;
