@@ -53,6 +53,11 @@ class Exercise:
     def default_language(self) -> Language:
         return self.languages[0]
 
+    @property
+    def needs_engine(self) -> bool:
+        """Whether it runs in a real container or cluster, so that only the deep tests judge it."""
+        return "runs_in" in read_toml(self.directory / "exercise.toml")
+
     def has_part_commits(self, language: Language) -> bool:
         """Returns whether a stage's reference has a commit for each of its parts."""
         changes = ROOT / "solutions" / self.topic / self.name / f"{language}.diff"

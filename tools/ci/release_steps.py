@@ -113,7 +113,7 @@ def reference_steps() -> list[Step]:
     """Tests each reference at its last stage, and at the side stages, which that doesn't cover."""
     steps = []
     for project, stages in course.projects().items():
-        side_stages = [stage for stage in stages if stage.is_side_stage]
+        side_stages = [stage for stage in stages if stage.is_side_stage and not stage.needs_engine]
         last = [stage for stage in stages if not stage.is_side_stage][-1]
 
         for language in last.languages:
@@ -129,7 +129,8 @@ def sample_steps(version: str) -> list[Step]:
     for exercise in course.exercises().values():
         if exercise.kind != Kind.STAGE:
             populations.setdefault(exercise.topic, []).append(exercise)
-    populations |= course.projects()
+    for project, stages in course.projects().items():
+        populations[project] = [stage for stage in stages if not stage.needs_engine]
 
     steps = []
     for name, exercises in populations.items():

@@ -143,6 +143,7 @@ class RealSteps(unittest.TestCase):
         steps = commands(release_steps("1.2.3"))
         for language in ["go", "rust"]:
             self.assertIn(f"deep_containers_build_the_{language}_reference", steps)
+            self.assertNotIn("conduit_cluster", " ".join(steps[f"reference_conduit_{language}"]))
 
     def test_only_the_test_suites_and_the_packages_read_the_manual(self):
         readers = [step.name for step in release_steps("1.2.3") if step.reads_manual]

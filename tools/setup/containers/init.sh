@@ -17,7 +17,7 @@ if [ $$ != 1 ]; then
 fi
 
 # This is an address of the sandbox itself, where nothing listens. An engine would replace a loopback address with a
-# public would replace a loopback address with a public resolver's.
+# public resolver's.
 RESOLVER=198.51.100.1
 
 mount_system() {
