@@ -131,7 +131,7 @@ impl Page<'_> {
                 value += &format!(" It can't run yet: {}. {}", error.what, error.help);
             }
             self.wrapped_row("lab", &value);
-        } else if exercise.is_self_contained()
+        } else if (exercise.is_self_contained() || exercise.runtime().is_some())
             && let Some(error) = missing_software(exercise)
         {
             self.wrapped_row("skipped", &format!("{}. {}", error.what, error.help));
@@ -206,7 +206,7 @@ impl Page<'_> {
     fn add_tests(&mut self) -> Result<(), CourseError> {
         let context = self.context;
         let exercise = self.exercise;
-        if exercise.runner().uses_cargo() {
+        if exercise.runner().uses_cargo() && exercise.has_tests_file() {
             self.row("uses", &context.course.group(exercise).about);
         }
 

@@ -42,7 +42,8 @@ fn project() -> TestProject {
 /// Returns a command that finds no program except those that the test has installed.
 fn check(project: &TestProject) -> Command {
     let mut command = project.command(&["run", "one", "--real", "--format=json"]);
-    command.env("PATH", project.path().join("bin"));
+    let bin = project.path().join("bin");
+    command.env("PATH", &bin).env("BACKLINGS_SERVER_PATH", &bin);
     command.env("HOME", project.path());
     command
         .env_remove("DOCKER_HOST")
@@ -167,6 +168,7 @@ fn the_learner_is_only_blamed_for_their_own_files() {
         ("ps", "Cannot connect to the Docker daemon", "environment"),
         ("build", "dial tcp: no such host", "environment"),
         ("build", "carg: not found", "failed"),
+        ("'image inspect'", "no such template", "environment"),
         ("run", "port is already allocated", "environment"),
         ("run", "executable file not found", "failed"),
     ] {

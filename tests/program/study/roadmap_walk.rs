@@ -148,7 +148,8 @@ fn slow_every_block_fills_its_weeks_with_its_subject_and_schedules_its_goals() {
 #[ignore = "deep tier"]
 fn deep_roadmaps_can_be_finished_with_servers() {
     let course = backlings::official::course().unwrap();
-    if let Some(error) = course.exercises().iter().find_map(unavailable) {
+    let mut exercises = course.exercises().iter().filter(|it| !it.runs_on_request());
+    if let Some(error) = exercises.find_map(unavailable) {
         return crate::support::skip("the roadmaps with servers", error.what);
     }
     walk_all(&course, true);
@@ -195,7 +196,14 @@ impl Learner<'_> {
         let all = Vec::from_iter(all.map(|name| self.course.exercise(name).unwrap()));
         let mut postponed = Vec::new();
         for exercise in &all {
-            if !self.has_servers && !exercise.needs().servers.is_empty() {
+            let needs = exercise.needs();
+            let is_waiting = if self.has_servers {
+                // The labs' servers don't include a container engine or kind.
+                unavailable(exercise).is_some()
+            } else {
+                !needs.servers.is_empty() || needs.runtime.is_some()
+            };
+            if is_waiting {
                 postponed.push(&exercise.name);
                 continue;
             }

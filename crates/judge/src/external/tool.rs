@@ -58,8 +58,8 @@ impl Tool {
         self.executables[0]
     }
 
-    /// Returns every installation, starting with those in `BACKLINGS_SERVER_PATH` or else those that
-    /// `doctor`'s commands made, and then those on the `PATH`.
+    /// Returns every installation, starting with those that `doctor`'s commands made, and then
+    /// those on the `PATH` and in `BACKLINGS_SERVER_PATH`.
     pub fn candidates(&self) -> Vec<Program> {
         let home = std::env::home_dir().unwrap_or_default();
         let home_pattern = PathBuf::from(glob::Pattern::escape(&home.to_string_lossy()));
@@ -75,10 +75,11 @@ impl Tool {
         });
         let names = self.executables.iter();
         let on_path = names.filter_map(|name| locate(name, name.into()));
-        let first_dirs = directory::chosen_dirs().unwrap_or_else(directory::bin_dirs);
+        let chosen_dirs = directory::chosen_dirs().unwrap_or_default();
 
-        self.candidates_in(first_dirs.into_iter())
+        self.candidates_in(directory::bin_dirs().into_iter())
             .chain(on_path)
+            .chain(self.candidates_in(chosen_dirs.into_iter()))
             .chain(self.candidates_in(fallback_dirs))
             .collect()
     }

@@ -58,8 +58,7 @@ fn run_tests(
     if let Some(server) = needed_servers(stage, request.sources).first() {
         return Err(Stop::Environment(EnvironmentError::new(
             format!(
-                "your service now needs {}, but this stage runs it without a database server or \
-                 any other",
+                "your service now needs {}, but this stage can only run it alone",
                 server.product()
             ),
             format!(
@@ -95,8 +94,12 @@ fn problem(stop: Stop) -> Result<RuntimeProblem, Cancelled> {
         }
         Stop::Environment(error) => Ok(RuntimeProblem::Environment(error)),
         Stop::Cancelled => Err(Cancelled),
+        // Only the other tools of `run --real` end in these ways.
         Stop::Rejected | Stop::Unsupported(_) | Stop::CompileFailed => {
-            unreachable!("only the checks of `run --real` end with {stop:?}")
+            Ok(RuntimeProblem::Environment(EnvironmentError::new(
+                format!("the run ended unexpectedly ({stop:?})"),
+                "Try again. If this keeps happening, `backlings doctor` says how to report it.",
+            )))
         }
     }
 }

@@ -140,6 +140,14 @@ fn an_image_needs_its_own_settings() {
 }
 
 #[test]
+fn settings_that_cant_be_read_are_not_the_learners_fault() {
+    let project = project();
+    install_engine(&project, "docker", "'image inspect'*) echo garbled;;");
+
+    assert_run(&project, "boxed", "environment", "`docker image` failed");
+}
+
+#[test]
 fn a_missing_engine_is_told_apart_from_one_that_isnt_running() {
     let project = project();
     let doctor = || stdout(&command(&project, &["doctor"]).output().unwrap());
@@ -179,7 +187,7 @@ fn no_other_command_builds_the_image() {
         (&["check", "boxed"][..], "backlings run boxed"),
         (&["solution", "boxed", "--spoil"], "backlings solution one"),
         (&["run", "boxed", "--test", "builds"], "without `--test`"),
-        (&["show", "boxed"], "For real"),
+        (&["show", "boxed"], "the image builds"),
         (&["hint", "boxed"], "Hint"),
     ] {
         let output = command(&project, args).output().unwrap();

@@ -261,7 +261,9 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
 }
 
 fn min_wrong_answers(course: &Course, exercise: &Exercise) -> usize {
-    if exercise.ticket().is_some() {
+    if exercise.runs_on_request() {
+        0
+    } else if exercise.ticket().is_some() {
         MIN_WRONG_FIXES
     } else if course.topic(exercise).id == DRILLS || exercise.subdirectory().is_some() {
         MIN_DRILL_WRONG_ANSWERS

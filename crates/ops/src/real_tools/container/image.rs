@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use backlings_base::logging::LogError as _;
 use backlings_base::text::mentions_any;
 use backlings_course::{ContentHash, RuntimeTest};
 use backlings_judge::EnvironmentError;
@@ -29,7 +28,7 @@ pub(super) struct Image<'a> {
 }
 
 /// The settings that a Dockerfile has given its image.
-#[derive(Debug, Default, Deserialize)]
+#[derive(Debug, Deserialize)]
 #[serde(rename_all = "PascalCase")]
 pub(super) struct ImageConfig {
     env: Option<Vec<String>>,
@@ -129,8 +128,7 @@ impl<'a> Image<'a> {
         let format = "{{json .Config}}";
         let args = ["image", "inspect", "--format", format, &self.name];
         let config = self.engine.query(&args)?;
-        let config = serde_json::from_str(&config).log_error("parsing an image's configuration");
-        Ok(config.unwrap_or_default())
+        serde_json::from_str(&config).map_err(|error| self.engine.failure(&args, error))
     }
 
     /// Removes the image, but leaves its layers as the next build's cache. Returns a note if it may be left.
