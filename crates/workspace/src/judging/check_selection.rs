@@ -1,5 +1,6 @@
 //! Decides which of the selected exercises `backlings check` judges.
 
+use backlings_base::exit::bail_usage;
 use backlings_base::text::count;
 use backlings_course::Exercise;
 use backlings_study::labs::{self, SkippedLabs};
@@ -49,6 +50,11 @@ pub fn narrow_check(
     // Not even a filter selects these, because they run the learner's Dockerfile without confinement.
     for stage in selected.extract_if(.., |it| it.runs_on_request()) {
         let name = &stage.name;
+        if filters.contains(name) {
+            bail_usage!(
+                "{name} builds and runs your image, so it only runs with `backlings run {name}`"
+            );
+        }
         if !filters.is_empty() {
             on_note(format!(
                 "not checked: {name}, which only runs with `backlings run {name}`"

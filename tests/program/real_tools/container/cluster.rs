@@ -134,6 +134,15 @@ fn a_crash_is_reported_with_its_log_by_the_engine_that_has_the_cluster() {
 }
 
 #[test]
+fn a_log_that_a_restart_has_removed_is_read_from_the_next_instance() {
+    let project = project("logs*--previous*) echo unable to retrieve container logs;;");
+    let last_state = json!({"terminated": {"reason": "Error", "exitCode": 1}});
+    set_container_status(&project, json!({"name": "app", "lastState": last_state}));
+
+    assert_run(&project, "deployed", "tests_failed", "no space in /tmp");
+}
+
+#[test]
 fn only_a_rejected_manifest_is_the_learners_fault() {
     for (command, error, verdict) in [
         ("annotate", "error parsing line 3", "tests_failed"),

@@ -154,14 +154,26 @@ impl Kubectl {
         Ok(list.items)
     }
 
-    /// Returns the end of a container's log, which is empty if the container has never run.
+    /// Returns the end of a container's log, or nothing if it has none. In a crash loop, the kubelet may
+    /// just have replaced the instance that `source` names, so this alternates with the other one.
     pub(super) fn log(&self, source: &LogSource) -> String {
+        const ATTEMPTS: usize = 6;
+        /// kubectl prints this in place of the log, and succeeds.
+        const REMOVED: &str = "unable to retrieve container logs";
+
         let tail = format!("--tail={LOG_LINES}");
-        let mut args = vec!["logs", &source.pod, "--container", &source.container, &tail];
-        if source.is_previous {
-            args.push("--previous");
-        }
-        self.client.query(&self.scoped(&args)).unwrap_or_default()
+        let read = |is_previous: bool| {
+            let mut args = vec!["logs", &source.pod, "--container", &source.container, &tail];
+            if is_previous {
+                args.push("--previous");
+            }
+            let log = self.client.query(&self.scoped(&args)).ok()?;
+            (!log.is_empty() && !log.starts_with(REMOVED)).then_some(log)
+        };
+
+        let instances = [source.is_previous, !source.is_previous].into_iter();
+        let log = instances.cycle().take(ATTEMPTS).find_map(read);
+        log.unwrap_or_default()
     }
 
     /// Deletes the namespace's pods, without waiting for them to terminate.
