@@ -107,7 +107,7 @@ done
 node=$(realpath /run/clusters)/$name
 
 if [ "${words[*]}" = version ]; then
-    echo "kind v0.33.0 go1.26.0 linux/amd64"
+    echo "kind v$("$scripts/../version.sh" kind) go1.26.0 linux/amd64"
     exit
 fi
 
