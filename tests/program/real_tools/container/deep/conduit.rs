@@ -35,7 +35,7 @@ const DOCKERFILE_MISTAKES: [Mistake; 5] = [
     Mistake {
         right: "-r requirements.txt",
         wrong: "requirements.txt",
-        cause: "No matching distribution found for requirements.txt",
+        cause: "satisfies the requirement requirements.txt",
     },
     Mistake {
         right: r#""gunicorn"]"#,
@@ -120,7 +120,7 @@ impl Learner {
     #[track_caller]
     fn pass(&self, stage: &str) {
         let output = succeeds(self.sandbox.backlings(&["run", stage]));
-        assert_has(&output, "Accepted");
+        assert_has(&output, "Passed: 5 tests");
     }
 
     /// Replaces the first `right` in a file with `wrong` while `work` runs.
