@@ -23,10 +23,14 @@ create_cgroups() {
         controller=${controller#name=}
         cgroup=$(mktemp -d "/sys/fs/cgroup/${controller:-unified}${path%/}/backlings-sandbox-XXXXXX")
         echo "$cgroup"
-        if [ "$controller" = cpuset ]; then
+        case $controller in
+        # On a busy machine, the whole sandbox would otherwise get as much CPU time as one process.
+        cpu | cpu,cpuacct) echo 4096 >"$cgroup/cpu.shares" ;;
+        cpuset)
             cat "$cgroup/../cpuset.cpus" >"$cgroup/cpuset.cpus"
             cat "$cgroup/../cpuset.mems" >"$cgroup/cpuset.mems"
-        fi
+            ;;
+        esac
     done </proc/self/cgroup
 }
 

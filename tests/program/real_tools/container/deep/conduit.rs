@@ -73,7 +73,8 @@ const MANIFEST_MISTAKES: [Mistake; 7] = [
     Mistake {
         right: "memory: 128Mi\n            limits:\n              memory: 512Mi",
         wrong: "memory: 64Mi\n            limits:\n              memory: 64Mi",
-        cause: "OOMKilled",
+        // With cgroup v1, the kernel may kill only the worker, so the pod isn't always `OOMKilled`.
+        cause: "memory",
     },
     Mistake {
         right: "cpu: 100m",
@@ -158,9 +159,9 @@ impl Learner {
         terminal.resize(89, 14);
 
         // The limit for a wait applies to each step of the run, because all of them can take much longer.
-        let has_verdict = |screen: &str| screen.contains(['✗', '✓']);
+        let has_verdict = |screen: &str| screen.lines().any(|line| line.starts_with(['✗', '✓']));
         terminal.send("e");
-        let mut screen = terminal.wait_for_text("building the image");
+        let mut screen = terminal.text();
         while !has_verdict(&screen) {
             screen = terminal.wait_for("the next step", |now| now != screen);
         }
