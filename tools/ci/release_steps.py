@@ -19,6 +19,9 @@ from deep_tests import test_functions
 
 # The deep tests that a release needs, because nothing else runs these crates' unit tests.
 KIT_TESTS = (REGISTRY_KIT_TEST, "deep_book_crate")
+# Nothing else builds the images of Conduit's Go and Rust references, which takes too long for CI.
+IMAGE_TESTS = "deep_containers_build"
+RELEASE_TESTS = (*KIT_TESTS, IMAGE_TESTS)
 # A release samples one in this many of a topic's exercises, rounded up.
 SAMPLE_RATE = 10
 
@@ -35,14 +38,14 @@ class Step:
 
 def release_steps(version: str) -> list[Step]:
     """Returns the steps that a release has to pass. The version selects the sample."""
-    kit_tests = [step for step in deep_test_steps() if step.name.startswith(KIT_TESTS)]
+    deep_tests = [step for step in deep_test_steps() if step.name.startswith(RELEASE_TESTS)]
     course_steps = without_manual(
         *solution_steps(),
         *reference_steps(),
         *sample_steps(version),
         *part_steps("sample_parts", f"--sample={version}"),
     )
-    return [*program_steps(), *kit_tests, *course_steps]
+    return [*program_steps(), *deep_tests, *course_steps]
 
 
 def all_steps() -> list[Step]:
@@ -110,7 +113,7 @@ def reference_steps() -> list[Step]:
     """Tests each reference at its last stage, and at the side stages, which that doesn't cover."""
     steps = []
     for project, stages in course.projects().items():
-        side_stages = [stage for stage in stages if stage.is_side_stage]
+        side_stages = [stage for stage in stages if stage.is_side_stage and not stage.needs_engine]
         last = [stage for stage in stages if not stage.is_side_stage][-1]
 
         for language in last.languages:
@@ -126,7 +129,8 @@ def sample_steps(version: str) -> list[Step]:
     for exercise in course.exercises().values():
         if exercise.kind != Kind.STAGE:
             populations.setdefault(exercise.topic, []).append(exercise)
-    populations |= course.projects()
+    for project, stages in course.projects().items():
+        populations[project] = [stage for stage in stages if not stage.needs_engine]
 
     steps = []
     for name, exercises in populations.items():
@@ -165,8 +169,8 @@ def deep_test_steps() -> list[Step]:
         Step(
             function.name,
             deep_test_command(function.target, function.name),
-            needs_root=function.name.startswith("deep_podman"),
-            reads_manual=not function.name.startswith(KIT_TESTS),
+            needs_root=function.name.startswith("deep_containers"),
+            reads_manual=not function.name.startswith(RELEASE_TESTS),
         )
         for function in test_functions()
     ]

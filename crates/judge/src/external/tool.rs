@@ -59,7 +59,7 @@ impl Tool {
     }
 
     /// Returns every installation, starting with those that `doctor`'s commands made, and then
-    /// those on the `PATH`.
+    /// those on the `PATH` and in `BACKLINGS_SERVER_PATH`.
     pub fn candidates(&self) -> Vec<Program> {
         let home = std::env::home_dir().unwrap_or_default();
         let home_pattern = PathBuf::from(glob::Pattern::escape(&home.to_string_lossy()));
@@ -75,9 +75,11 @@ impl Tool {
         });
         let names = self.executables.iter();
         let on_path = names.filter_map(|name| locate(name, name.into()));
+        let chosen_dirs = directory::chosen_dirs().unwrap_or_default();
 
         self.candidates_in(directory::bin_dirs().into_iter())
             .chain(on_path)
+            .chain(self.candidates_in(chosen_dirs.into_iter()))
             .chain(self.candidates_in(fallback_dirs))
             .collect()
     }

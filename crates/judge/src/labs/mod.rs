@@ -10,6 +10,7 @@
 //! error, as it does for a server.
 
 mod client;
+pub mod containers;
 mod installation;
 mod instance;
 mod kafka;
