@@ -45,7 +45,7 @@ enum Command {
     Run(commands::run::Options),
     /// Run your server and restart it on every save, or start a lab's server
     Serve(commands::serve::Options),
-    /// Show a production incident's dashboard, logs and traces
+    /// Show the dashboard, logs and traces of an incident or of your own work
     Inspect(commands::inspect::Options),
     /// Copy an exercise or your project into a standalone directory
     Export(commands::export::Options),

@@ -31,7 +31,7 @@ const NO_TRACES: &str = "The service recorded no traces.";
 /// Options for `backlings inspect`.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Options {
-    /// Incident name or path [default: the current exercise, or the last incident inspected]
+    /// Exercise name or path [default: the current exercise, or the last incident inspected]
     #[arg(add = clap_complete::engine::ArgValueCandidates::new(super::shared::candidates::exercises))]
     exercise: Option<String>,
     /// Replay this scenario instead of the outage itself
@@ -149,7 +149,7 @@ fn incident<'a>(context: &'a Context, name: Option<&str>) -> anyhow::Result<&'a 
         if let Some(incident) = last_inspected {
             return Ok(incident);
         }
-        let kind = ["an incident", "incidents or stages to inspect"];
+        let kind = ["an incident", "incidents or dashboards to inspect"];
         let can_inspect = |other: &Exercise| course.can_inspect(other);
         return Err(wrong_kind(course, exercise, kind, can_inspect).into());
     }
@@ -332,6 +332,13 @@ impl Report<'_> {
             replay.scenarios()
         } else if options.actions {
             replay.available_actions()
+        } else if replay.dashboard.alert.is_none() {
+            // There is no incident to summarize, so the graphs are what the learner came for.
+            let advice = format!(
+                "To see it in a browser, open {}/{PAGE}. To try a query, add --query 'PROMQL'.",
+                self.typed_dir()
+            );
+            self.with_advice(replay.overview(), &advice)
         } else if options.all {
             let mut lines = replay.overview();
             lines.extend(dashboard::next_steps(

@@ -187,6 +187,11 @@ DEEP_TESTS = (
         owns=("crates/ops/src/monitoring.rs", "*/pager.rs"),
         uses=("kit/projects/conduit-system/*",),
     ),
+    DeepTest(
+        "deep_grafana",
+        owns=("exercises/*/obs_grafana_dashboard/*", "*/promsim/src/grafana/*"),
+        uses=("*/promsim/src/evidence/*", "crates/ui/src/dashboard/*"),
+    ),
     DeepTest("deep_worker_role", owns=("kit/projects/conduit-system/src/serve.rs",)),
     DeepTest(
         "deep_killed_replica",

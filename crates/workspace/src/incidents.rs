@@ -55,13 +55,10 @@ pub fn save_evidence(
 
 /// Returns the incident whose evidence was saved most recently.
 pub fn last_inspected<'c>(workspace: &Workspace, course: &'c Course) -> Option<&'c Exercise> {
-    let incidents = course
-        .exercises()
-        .iter()
-        .filter(|it| course.can_inspect(it));
-    let saved = incidents.filter_map(|incident| {
-        let page = workspace.root().join(evidence_dir(incident)).join(PAGE);
-        Some((fs_util::modified(&page)?, incident))
+    let saved = course.exercises().iter().filter_map(|exercise| {
+        let page = workspace.root().join(evidence_dir(exercise)).join(PAGE);
+        let time = fs_util::modified(&page)?;
+        course.can_inspect(exercise).then_some((time, exercise))
     });
     saved.max_by_key(|(time, _)| *time).map(|(_, it)| it)
 }

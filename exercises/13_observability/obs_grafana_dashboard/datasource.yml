@@ -36,6 +36,10 @@
 #
 # Before you start: can you compute the service's p99 from the p99 of each instance?
 #
+# To see your panels as you write them, run `backlings inspect obs_grafana_dashboard`. Add
+# `--scenario c` to select only instance c, or `--query 'PROMQL'` to try a query. As in Grafana, a
+# rate over `$__rate_interval` has no data until you have set `timeInterval`.
+#
 # How it's tested: the tests substitute the variables, and a Prometheus simulator evaluates your
 # queries before and during an incident. Inside JSON, single quotes avoid the need for backslashes:
 # {job='shop'}.

@@ -1,3 +1,5 @@
+mod preview;
+
 use learner_files::{Layout, note};
 use promsim::grafana::{self, Variables};
 use promsim::{Store, labels};
@@ -181,6 +183,12 @@ fn panels_fit_grid_without_overlapping() {
         }
         seen.push((title.clone(), [x, y, x + w, y + h]));
     }
+}
+
+#[test]
+#[ignore]
+fn collect_evidence() {
+    preview::draw();
 }
 
 /// The keys that Grafana commonly exports. It skips any that it doesn't know.

@@ -106,6 +106,25 @@ fn dashboard() -> Value {
 }
 
 #[test]
+fn a_dashboard_without_an_alert_is_drawn_in_full() {
+    let incident = Staged::new();
+    let mut board = dashboard();
+    board["alert"] = Value::Null;
+    board["panels"] = json!([panel("Latency", 1), panel("First", 0), panel("Second", 0)]);
+    for broken in [1, 2] {
+        board["panels"][broken]["broken"] = true.into();
+        board["panels"][broken]["why_empty"] = "It has a typo.".into();
+    }
+    incident.stage("dashboard.json", &board.to_string());
+
+    let screen = stdout(&incident.inspect(&[]));
+    assert_mentions(&screen, &["First: It has a typo.", "q()", "last 1 s"]);
+    assert!(!screen.contains("Second: "), "{screen}");
+    assert!(!screen.contains("Alert"), "{screen}");
+    assert!(!stdout(&incident.inspect(&["--format=html"])).contains("Alert"));
+}
+
+#[test]
 fn the_traces_are_drawn_instead_of_a_blank_dashboard() {
     let incident = Staged::new();
     let mut blank = dashboard();

@@ -26,11 +26,9 @@ impl Course {
         Ok(File::new(SCENARIOS, lines.join("\n")))
     }
 
-    /// Returns whether `inspect` works for an exercise: it is an incident, or a stage that has the
-    /// evidence test.
+    /// Returns whether `inspect` works for an exercise: it is an incident, or has the evidence test.
     pub fn can_inspect(&self, exercise: &Exercise) -> bool {
-        exercise.is_incident()
-            || exercise.edits_project() && self.has_evidence_test(exercise).unwrap_or(false)
+        exercise.is_incident() || self.has_evidence_test(exercise).unwrap_or(false)
     }
 
     /// Returns whether `tests.rs` defines the ignored test that writes the evidence.

@@ -22,7 +22,8 @@ pub struct Dashboard {
     /// The time of the first point, in Unix seconds. All other times are seconds after it.
     pub start: i64,
     pub step_seconds: f64,
-    pub alert: Alert,
+    /// A dashboard that only has graphs has no alert.
+    pub alert: Option<Alert>,
     pub objectives: Vec<Objective>,
     /// The deploy history, oldest first.
     pub changes: Vec<Change>,
@@ -74,6 +75,9 @@ pub struct Panel {
     /// Why there is no data, if the evidence test knows.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub why_empty: Option<Text>,
+    /// Whether the reason for the missing data is something that the learner has to fix.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub broken: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
@@ -140,13 +144,19 @@ impl Dashboard {
             }
         }
 
+        dashboard.alert.take_if(|alert| alert.name.is_empty());
         dashboard.changes.sort_by(|a, b| a.at.total_cmp(&b.at));
         Ok(dashboard)
     }
 
     /// Whether there is neither an alert nor a graph, as for a service that only has traces.
     pub fn is_blank(&self) -> bool {
-        self.alert.name.is_empty() && self.panels.is_empty()
+        self.alert.is_none() && self.panels.is_empty()
+    }
+
+    /// Returns when the alert began to fire, if there is one and it ever did.
+    pub fn firing_since(&self) -> Option<f64> {
+        self.alert.as_ref()?.firing_since
     }
 
     /// Returns the result of the learner's query, if there was a valid one.

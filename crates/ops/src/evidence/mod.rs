@@ -14,7 +14,7 @@ mod text;
 mod traces;
 
 pub use collect::Request;
-pub use dashboard::{Change, Dashboard, Panel, QueryResult, Series, Unit};
+pub use dashboard::{Alert, Change, Dashboard, Panel, QueryResult, Series, Unit};
 pub use error::CollectError;
 pub use files::{DASHBOARD, Evidence, LOGS, METRICS, PAGE, TRACES};
 pub use response::Response;

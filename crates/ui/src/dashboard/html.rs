@@ -55,19 +55,20 @@ pub fn page(dashboard: &Dashboard) -> String {
 }
 
 fn status(dashboard: &Dashboard) -> String {
-    let alert = &dashboard.alert;
-    let class = match (alert.firing, alert.firing_since) {
-        (true, _) => "bad",
-        (false, Some(_)) => "warn",
-        (false, None) => "good",
-    };
-    let mut html = format!(
-        "<ul class=\"status\">\n<li class=\"{class}\"><strong>Alert {} {}</strong>\
-         <code>{}</code></li>\n",
-        escape(&alert.name),
-        timeline::alert_state(dashboard),
-        escape(&alert.query)
-    );
+    let mut html = String::from("<ul class=\"status\">\n");
+    if let Some(alert) = &dashboard.alert {
+        let class = match (alert.firing, alert.firing_since) {
+            (true, _) => "bad",
+            (false, Some(_)) => "warn",
+            (false, None) => "good",
+        };
+        html += &format!(
+            "<li class=\"{class}\"><strong>Alert {} {}</strong><code>{}</code></li>\n",
+            escape(&alert.name),
+            timeline::alert_state(dashboard, alert),
+            escape(&alert.query)
+        );
+    }
 
     for objective in &dashboard.objectives {
         let (class, state) = if objective.met {

@@ -34,8 +34,10 @@ pub(super) fn summary(dashboard: &Dashboard, width: usize, style: &Style) -> Vec
 /// Renders the summary, followed by every panel and the deploy history.
 pub fn overview(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
     let mut lines = summary(dashboard, width, style);
-    lines.extend(heading("Alert rule", width, style));
-    lines.extend(promql(&dashboard.alert.query, Tone::Dim, width, style));
+    if let Some(alert) = &dashboard.alert {
+        lines.extend(heading("Alert rule", width, style));
+        lines.extend(promql(&alert.query, Tone::Dim, width, style));
+    }
 
     // The last panel in a row needs no gap after it.
     let per_row = ((width + GAP) / (MIN_PANEL_WIDTH + GAP)).clamp(1, 3);
@@ -170,21 +172,22 @@ fn heading(title: &str, width: usize, style: &Style) -> Vec<String> {
     vec![String::new(), title]
 }
 
-/// Renders the service's name, the alert and the objectives.
+/// Renders the service's name, the alert, the objectives and the panels that are broken.
 pub(super) fn status(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
     let service = style.paint(Tone::Strong, &*dashboard.service);
     let title = format!("{service}: {}", timeline::period(dashboard));
     let mut lines = text::wrap(&title, width, "", "  ");
     let mut add = |mark, message: &str| lines.extend(style.marked(mark, message, width));
 
-    let alert = &dashboard.alert;
-    let mark = match (alert.firing, alert.firing_since) {
-        (true, _) => Mark::Failed,
-        (false, Some(_)) => Mark::Attention,
-        (false, None) => Mark::Passed,
-    };
-    let state = timeline::alert_state(dashboard);
-    add(mark, &format!("Alert {} {state}", alert.name));
+    if let Some(alert) = &dashboard.alert {
+        let mark = match (alert.firing, alert.firing_since) {
+            (true, _) => Mark::Failed,
+            (false, Some(_)) => Mark::Attention,
+            (false, None) => Mark::Passed,
+        };
+        let state = timeline::alert_state(dashboard, alert);
+        add(mark, &format!("Alert {} {state}", alert.name));
+    }
 
     for objective in &dashboard.objectives {
         let mark = Mark::passed_if(objective.met);
@@ -192,6 +195,17 @@ pub(super) fn status(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<
         let goal = &objective.objective;
         let measured = &objective.measured;
         add(mark, &format!("SLO {state}: {goal} (measured: {measured})"));
+    }
+
+    // One mistake often breaks several panels in the same way, so explain only the first of them.
+    let mut reasons = Vec::new();
+    for panel in dashboard.panels.iter().filter(|panel| panel.broken) {
+        if let Some(why) = &panel.why_empty
+            && !reasons.contains(&why)
+        {
+            add(Mark::Failed, &format!("{}: {why}", panel.title));
+            reasons.push(why);
+        }
     }
     lines
 }
@@ -222,9 +236,9 @@ fn recent_changes(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<Str
     lines
 }
 
-/// Renders every change with its details, oldest first.
+/// Renders every change with its details, oldest first. Without any, the summary has said it all.
 fn history(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
-    if dashboard.changes.is_empty() {
+    if dashboard.changes.iter().all(|it| it.details.is_empty()) {
         return Vec::new();
     }
     let mut lines = heading("Change history", width, style);
@@ -240,7 +254,7 @@ fn history(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
 
 /// Explains the alert's marker, if it fired.
 fn alert_marker(dashboard: &Dashboard, width: usize, style: &Style) -> Vec<String> {
-    let Some(since) = dashboard.alert.firing_since else {
+    let Some(since) = dashboard.firing_since() else {
         return Vec::new();
     };
     let marker = style.strong(Tone::Bad, timeline::ALERT.to_string());

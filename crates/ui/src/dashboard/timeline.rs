@@ -1,7 +1,7 @@
 //! The time axis that all of a dashboard's graphs share.
 
 use backlings_base::text;
-use backlings_ops::evidence::{Change, Dashboard, Series};
+use backlings_ops::evidence::{Alert, Change, Dashboard, Series};
 use jiff::Timestamp;
 
 /// The label of the point at which the alert began to fire.
@@ -36,8 +36,7 @@ pub(super) fn period(dashboard: &Dashboard) -> String {
 }
 
 /// Describes the state of the alert, to follow its name.
-pub(super) fn alert_state(dashboard: &Dashboard) -> String {
-    let alert = &dashboard.alert;
+pub(super) fn alert_state(dashboard: &Dashboard, alert: &Alert) -> String {
     let since = alert.firing_since.map(|since| clock(dashboard, since));
     match (alert.firing, since) {
         (true, Some(since)) => format!("has been firing since {since}"),
@@ -80,7 +79,7 @@ pub(super) fn markers(dashboard: &Dashboard) -> Vec<(char, f64)> {
     let duration = dashboard.duration();
     let changes = changes(dashboard).into_iter();
     let changes = changes.filter_map(|(letter, change)| Some((letter?, change.at)));
-    let alert = dashboard.alert.firing_since.map(|since| (ALERT, since));
+    let alert = dashboard.firing_since().map(|since| (ALERT, since));
     let markers = changes.chain(alert.filter(|(_, at)| (0.0..=duration).contains(at)));
     markers.map(|(label, at)| (label, at / duration)).collect()
 }

@@ -5,6 +5,7 @@
 //!   it.
 //! * [`Rules`] parses a rule file and evaluates it step by step.
 //! * [`grafana`] turns a dashboard's panels into queries.
+//! * [`evidence`] writes the graphs that `backlings inspect` draws.
 //! * [`atomic`] lets a test interrupt code that updates a metric.
 //!
 //! ```
@@ -22,6 +23,7 @@
 pub mod atomic;
 mod cursor;
 mod error;
+pub mod evidence;
 mod exposition;
 pub mod grafana;
 mod labels;

@@ -1,14 +1,11 @@
-//! Describes a service's dashboard, and evaluates its queries.
+//! Describes a service's dashboard, and evaluates its alert.
 
-use promsim::{Labels, NAME, Query};
+use promsim::Query;
+use promsim::evidence::Unit;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 
 use super::STEP_SECONDS;
 use super::history::History;
-
-const NOT_FINITE: &str = "Every value is NaN or infinite. The usual causes are a division by zero, \
-    a histogram without observations or without its `+Inf` bucket, and a quantile outside 0 to 1.";
 
 /// What the on-call engineer sees.
 #[derive(Clone, Debug)]
@@ -66,17 +63,6 @@ pub struct Panel {
     pub unit: Unit,
     /// Its PromQL query.
     pub query: &'static str,
-}
-
-/// The unit of a graph's values.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[allow(missing_docs)]
-pub enum Unit {
-    Number,
-    PerSecond,
-    Seconds,
-    Ratio,
-    Bytes,
 }
 
 impl Panel {
@@ -151,68 +137,9 @@ impl Change {
     }
 }
 
-/// Each series' value at each scrape.
-type Matrix = Vec<(Labels, Vec<Option<f64>>)>;
-
 impl History {
-    /// Evaluates a query at every scrape. The series are in the order of the last result, followed by
-    /// those that aren't in it.
-    fn range(&self, query: &Query) -> Result<Matrix, promsim::Error> {
-        let (mut series, mut indices) = (Matrix::new(), BTreeMap::new());
-        for (scrape, result) in self.eval(query)?.into_iter().enumerate().rev() {
-            for (labels, value) in result {
-                let index = *indices.entry(labels).or_insert_with_key(|labels| {
-                    series.push((labels.clone(), vec![None; self.scrapes]));
-                    series.len() - 1
-                });
-                series[index].1[scrape] = Some(value);
-            }
-        }
-        if !query.is_sorted() {
-            series.sort_by(|a, b| a.0.cmp(&b.0));
-        }
-        Ok(series)
-    }
-
-    pub(super) fn graph(
-        &self,
-        title: &str,
-        unit: Unit,
-        query: &str,
-    ) -> Result<Value, promsim::Error> {
-        let unit = match unit {
-            Unit::Number => "number",
-            Unit::PerSecond => "per_second",
-            Unit::Seconds => "seconds",
-            Unit::Ratio => "ratio",
-            Unit::Bytes => "bytes",
-        };
-        let parsed = Query::parse(query)?;
-        let series = self.range(&parsed)?;
-        let mut values = series
-            .iter()
-            .flat_map(|(_, values)| values.iter().flatten());
-        let note = if series.is_empty() {
-            Some(self.why_empty(&parsed))
-        } else {
-            (!values.any(|value| value.is_finite())).then(|| NOT_FINITE.into())
-        };
-        let series: Vec<Value> = series
-            .iter()
-            .map(|(labels, values)| json!({ "name": series_name(labels), "values": values }))
-            .collect();
-        let mut panel = json!({ "title": title, "unit": unit, "query": query, "series": series });
-        if let Some(note) = note {
-            panel["why_empty"] = note.into();
-        }
-        if parsed.is_sorted() {
-            panel["sorted"] = true.into();
-        }
-        Ok(panel)
-    }
-
     pub(super) fn alert(&self, alert: Alert) -> Result<Value, promsim::Error> {
-        let results = self.eval(&Query::parse(alert.query)?)?;
+        let results = self.graphs().eval(&Query::parse(alert.query)?)?;
         let (mut active_since, mut firing_since, mut firing) = (None, None, false);
         for (scrape, result) in (0..).zip(results) {
             let now = scrape * STEP_SECONDS;
@@ -227,14 +154,5 @@ impl History {
             "firing_since": firing_since,
             "firing": firing,
         }))
-    }
-}
-
-/// Formats labels as Prometheus does, but never as empty braces.
-pub(super) fn series_name(labels: &Labels) -> String {
-    match labels.get(NAME) {
-        Some(name) if labels.len() == 1 => name.clone(),
-        None if labels.is_empty() => "value".into(),
-        _ => promsim::show(labels),
     }
 }

@@ -8,7 +8,8 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use promsim::{Labels, NAME, Query, Store, Vector};
+use promsim::evidence::Graphs;
+use promsim::{Labels, NAME, Query, Store};
 
 use super::{Dashboard, STEP_SECONDS};
 use crate::context::START;
@@ -27,13 +28,13 @@ pub(super) type Scraped = BTreeMap<Labels, (Kind, Vec<Option<f64>>)>;
 
 pub(super) struct History {
     store: Store,
-    pub(super) scrapes: usize,
+    scrapes: usize,
 }
 
 impl History {
     pub(super) fn new(series: &Scraped, scrapes: usize, dashboard: &Dashboard) -> Self {
         let run = Self::build(series, scrapes, None);
-        let alert = Query::parse(dashboard.alert.query).and_then(|query| run.eval(&query));
+        let alert = Query::parse(dashboard.alert.query).and_then(|query| run.graphs().eval(&query));
         let alerted = alert.iter().flatten().position(|result| !result.is_empty());
         let changes = dashboard.changes.iter().filter(|change| change.at > 0);
         let ends = changes
@@ -85,17 +86,13 @@ impl History {
         Self { store, scrapes }
     }
 
-    fn period(&self) -> RangeInclusive<u64> {
-        time(0)..=time(self.scrapes.saturating_sub(1))
-    }
-
-    /// Evaluates a query at every scrape of the run.
-    pub(super) fn eval(&self, query: &Query) -> Result<Vec<Vector>, promsim::Error> {
-        query.eval_range(&self.store, self.period(), STEP)
-    }
-
-    pub(super) fn why_empty(&self, query: &Query) -> String {
-        query.why_empty(&self.store, self.period(), STEP)
+    /// Returns graphs that have a point for every scrape of the run.
+    pub(super) fn graphs(&self) -> Graphs<'_> {
+        Graphs {
+            store: &self.store,
+            period: time(0)..=time(self.scrapes.saturating_sub(1)),
+            step: STEP,
+        }
     }
 }
 

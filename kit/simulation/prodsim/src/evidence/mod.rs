@@ -7,11 +7,13 @@ mod subscriber;
 mod trace;
 
 use std::time::Duration;
-use std::{env, fs, path::PathBuf};
 
+use promsim::evidence::requested_query;
 use serde_json::{Value, json};
 
-pub use dashboard::{Alert, Change, ChangeKind, Dashboard, Panel, Unit};
+pub use dashboard::{Alert, Change, ChangeKind, Dashboard, Panel};
+pub use promsim::evidence::Unit;
+pub(crate) use promsim::evidence::write;
 pub(crate) use subscriber::current_pod;
 pub use trace::{Span, Trace};
 
@@ -40,19 +42,8 @@ pub fn collect_evidence(
     dashboard: &Dashboard,
     scenario: impl AsyncFnOnce(&Simulation) -> Vec<Objective>,
 ) {
-    let query = env::var("BACKLINGS_PROMQL").ok();
+    let query = requested_query();
     write(record(seed, scenario).files(dashboard, query.as_deref()));
-}
-
-pub(crate) fn write(files: impl IntoIterator<Item = (&'static str, String)>) {
-    let dir = env::var_os("BACKLINGS_EVIDENCE_DIR").map(PathBuf::from);
-    let dir = dir.expect("run `backlings inspect` to collect the evidence");
-    for (name, text) in files {
-        let path = dir.join(name);
-        if let Err(error) = fs::write(&path, text) {
-            panic!("could not write {}: {error}", path.display());
-        }
-    }
 }
 
 pub(crate) struct Evidence {
@@ -93,7 +84,8 @@ impl Evidence {
         query: Option<&str>,
     ) -> [(&'static str, String); 4] {
         let history = self.scraper.history(dashboard);
-        let graph = |panel: &Panel| history.graph(panel.title, panel.unit, panel.query);
+        let graphs = history.graphs();
+        let graph = |panel: &Panel| graphs.panel(panel.title, panel.unit, panel.query);
         let panels: Result<Vec<Value>, _> = dashboard.panels.iter().map(graph).collect();
         let objective = |it: &Objective| json!({ "objective": it.description, "measured": it.measured, "met": it.met });
         let mut summary = json!({
@@ -108,8 +100,7 @@ impl Evidence {
             "metrics": self.scraper.catalog(),
         });
         if let Some(query) = query {
-            let result = history.graph(query, Unit::Number, query);
-            summary["query"] = result.unwrap_or_else(|error| json!({ "error": describe(error) }));
+            summary["query"] = graphs.query_result(query);
         }
         [
             ("dashboard.json", summary.to_string()),
@@ -120,20 +111,5 @@ impl Evidence {
                 self.spans.iter().map(Span::to_json_line).collect(),
             ),
         ]
-    }
-}
-
-/// The simulator's messages are written for a rule file.
-fn describe(error: promsim::Error) -> String {
-    error.to_string().replace("your file", "your query")
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn an_unsupported_query_is_explained_once() {
-        let message = super::describe(promsim::Query::parse("year()").unwrap_err());
-        assert_eq!(message.matches("does not support").count(), 1, "{message}");
-        assert!(message.contains("your query may be valid"), "{message}");
     }
 }

@@ -1,11 +1,8 @@
 //! Scrapes a simulation's metrics at regular intervals, as Prometheus does.
 
-use std::collections::{BTreeMap, BTreeSet};
+use promsim::{Labels, NAME, evidence};
+use serde_json::Value;
 
-use promsim::{Labels, NAME};
-use serde_json::{Value, json};
-
-use super::dashboard::series_name;
 use super::history::{History, Scraped};
 use super::{Dashboard, STEP_SECONDS};
 use crate::Simulation;
@@ -40,33 +37,27 @@ impl Scraper {
         History::new(&self.series, self.scrapes, dashboard)
     }
 
-    /// Groups the last scrape's series by metric name.
-    fn by_name(&self) -> BTreeMap<&str, Vec<(&Labels, Kind, f64)>> {
-        let mut metrics = BTreeMap::<_, Vec<_>>::new();
+    /// Returns the last scrape's series, in order of their metric names.
+    fn last_scrape(&self) -> Vec<(&Labels, Kind, f64)> {
+        let mut samples = Vec::new();
         for (labels, (kind, values)) in &self.series {
             if let Some(&Some(value)) = values.get(self.scrapes - 1) {
-                let series = metrics.entry(labels[NAME].as_str()).or_default();
-                series.push((labels, *kind, value));
+                samples.push((labels, *kind, value));
             }
         }
-        metrics
+        samples.sort_by_key(|(labels, ..)| &labels[NAME]);
+        samples
     }
 
     /// Returns the last scrape in the Prometheus text format.
     pub(super) fn exposition(&self) -> String {
-        let series = self.by_name().into_values().flatten();
-        let lines = series.map(|(labels, _, value)| format!("{} {value}\n", series_name(labels)));
-        lines.collect()
+        let samples = self.last_scrape().into_iter();
+        evidence::exposition(samples.map(|(labels, _, value)| (labels, value)))
     }
 
     /// Lists the metrics with their types, label names and numbers of series.
     pub(super) fn catalog(&self) -> Vec<Value> {
-        let metrics = self.by_name().into_iter().map(|(name, series)| {
-            let labels = series.iter().flat_map(|(labels, ..)| labels.keys());
-            let labels: BTreeSet<_> = labels.filter(|label| *label != NAME).collect();
-            let kind = series[0].1.name();
-            json!({ "name": name, "type": kind, "labels": labels, "series": series.len() })
-        });
-        metrics.collect()
+        let samples = self.last_scrape().into_iter();
+        evidence::catalog(samples.map(|(labels, kind, _)| (labels, kind.name())))
     }
 }

@@ -62,7 +62,7 @@ impl Incident {
         let request = Request {
             scenario: env::var("BACKLINGS_SCENARIO").ok(),
             actions: env::var("BACKLINGS_ACTIONS").ok(),
-            query: env::var("BACKLINGS_PROMQL").ok(),
+            query: promsim::evidence::requested_query(),
         };
         let files = self.evidence(dashboard, &request);
         files.unwrap_or_else(|why| vec![(RESPONSE, json!({ "error": why }).to_string())])

@@ -1,5 +1,6 @@
 //! The parts of a Grafana dashboard that decide which queries are sent to Prometheus.
 
+mod preview;
 #[cfg(test)]
 mod tests;
 mod variables;
@@ -9,6 +10,7 @@ use sim_common::yaml::{among, list};
 use sim_common::{limitation, note};
 
 use crate::error::{Result, invalid, unsupported};
+pub use preview::preview;
 pub use variables::Variables;
 
 /// The panel types that can show a time series, including the old ones that Grafana converts.
