@@ -192,6 +192,11 @@ DEEP_TESTS = (
         owns=("exercises/*/obs_grafana_dashboard/*", "*/promsim/src/grafana/*"),
         uses=("*/promsim/src/evidence/*", "crates/ui/src/dashboard/*"),
     ),
+    DeepTest(
+        "deep_paging_drill",
+        owns=("kit/projects/parcels-monitoring/*", "*/prometheus-lab/src/drill.rs"),
+        uses=("kit/labs/prometheus-lab/*", "kit/projects/parcels-tests/*", "*/serve/lab.rs"),
+    ),
     DeepTest("deep_worker_role", owns=("kit/projects/conduit-system/src/serve.rs",)),
     DeepTest(
         "deep_killed_replica",

@@ -2,6 +2,8 @@
 
 #[cfg(target_os = "linux")]
 mod deep;
+#[cfg(target_os = "linux")]
+mod paging;
 
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
