@@ -52,6 +52,12 @@ impl Timing {
         repeat_interval: 4 * HOUR,
     };
 
+    /// Returns how often an unchanged group is really sent: at the first check after `repeat_interval`.
+    pub fn repeat_period(self) -> Seconds {
+        let checks = self.repeat_interval / self.group_interval.max(1) + 1;
+        checks * self.group_interval.max(1)
+    }
+
     fn of_child(self, route: &Value) -> Self {
         let setting = |key, inherited| time::setting(&route[key]).unwrap_or(inherited);
         Self {

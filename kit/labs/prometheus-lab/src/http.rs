@@ -6,11 +6,14 @@ use std::net::{SocketAddr, TcpStream};
 use minreq::{Method, Request};
 
 pub(crate) const JSON: &str = "application/json";
+/// Prometheus 3 rejects a scrape that doesn't have the content type of a metrics format.
+const METRICS: &str = "text/plain; version=0.0.4; charset=utf-8";
 
 /// A response, whose status has the code and the reason, as in `404 Not Found`.
 pub(crate) struct Response {
     pub(crate) status: String,
     pub(crate) body: String,
+    content_type: String,
 }
 
 impl Response {
@@ -18,6 +21,7 @@ impl Response {
         Self {
             status: status.into(),
             body: body.into(),
+            content_type: METRICS.into(),
         }
     }
 
@@ -33,11 +37,14 @@ impl Response {
         self.status.starts_with('2')
     }
 
-    /// Prometheus 3 rejects a scrape that doesn't have the content type of a metrics format.
     pub(crate) fn write(&self, mut client: &TcpStream) -> io::Result<()> {
-        let Self { status, body } = self;
+        let Self {
+            status,
+            body,
+            content_type,
+        } = self;
         let message = format!(
-            "HTTP/1.1 {status}\r\nContent-Type: text/plain; version=0.0.4; charset=utf-8\r\n\
+            "HTTP/1.1 {status}\r\nContent-Type: {content_type}\r\n\
              Content-Length: {}\r\nConnection: close\r\n\r\n{body}",
             body.len()
         );
@@ -79,8 +86,9 @@ pub(crate) fn send_as(
 
     let code = response.status_code;
     let reason = if code < 300 { "OK" } else { "Error" };
-    Ok(Response::new(
-        &format!("{code} {reason}"),
-        String::from_utf8_lossy(response.as_bytes()),
-    ))
+    Ok(Response {
+        status: format!("{code} {reason}"),
+        body: String::from_utf8_lossy(response.as_bytes()).into(),
+        content_type: response.header("content-type").unwrap_or(METRICS).into(),
+    })
 }

@@ -20,26 +20,40 @@ pub(crate) const ALERTMANAGER: &str = "alertmanager:9093";
 /// The usual example configuration scrapes Prometheus itself.
 pub(crate) const PROMETHEUS: [&str; 2] = ["prometheus:9090", "localhost:9090"];
 
-const WEBHOOKS: [&str; 3] = [
+const WEBHOOKS: [&str; 5] = [
     "http://pager:8080/shop",
     "http://pager:8080/payments",
+    "http://pager:8080/parcels",
     "http://tickets:8080/alerts",
+    "http://heartbeat:8080/parcels",
 ];
 
 /// The lab's hosts. On port 8080, they are `shop-1` to `shop-3`, `payments`, and the receivers
-/// `pager` and `tickets`.
+/// `pager`, `tickets` and `heartbeat`.
 #[derive(Clone)]
 pub struct Network {
     address: SocketAddr,
     state: Arc<Mutex<State>>,
 }
 
+/// An alert that a webhook has received.
+#[derive(Clone, Debug)]
+pub struct Delivery {
+    /// The webhook's URL.
+    pub url: String,
+    /// The alert's labels.
+    pub alert: Alert,
+    /// The alert's annotations, with their templates expanded.
+    pub annotations: Value,
+    /// Whether the notification says that the alert is over.
+    pub is_resolved: bool,
+}
+
 struct State {
     services: Services,
-    /// Where the lab's own Prometheus and Alertmanager really listen.
-    servers: BTreeMap<&'static str, SocketAddr>,
-    /// Each alert that a webhook has received, with the webhook's URL.
-    deliveries: Vec<(String, Alert)>,
+    /// Where the lab's own Prometheus and Alertmanager, and a project's replicas, really listen.
+    servers: BTreeMap<String, SocketAddr>,
+    deliveries: Vec<Delivery>,
     /// The webhook that prints notifications during `backlings serve`.
     terminal: Option<SocketAddr>,
 }
@@ -82,12 +96,17 @@ impl Network {
         self.state().services.set_outage(name, true);
     }
 
+    /// Returns what the webhooks have received, oldest first.
+    pub fn deliveries(&self) -> Vec<Delivery> {
+        self.state().deliveries.clone()
+    }
+
     pub(crate) fn proxy_url(&self) -> String {
         format!("http://{}", self.address)
     }
 
-    pub(crate) fn add_server(&self, name: &'static str, address: SocketAddr) {
-        self.state().servers.insert(name, address);
+    pub(crate) fn add_server(&self, name: &str, address: SocketAddr) {
+        self.state().servers.insert(name.into(), address);
     }
 
     pub(crate) fn print_notifications_with(&self, webhook: SocketAddr) {
@@ -95,8 +114,10 @@ impl Network {
     }
 
     pub(crate) fn has_delivered(&self, alert: &Alert, url: &str) -> bool {
-        let delivery = (url.into(), alert.clone());
-        self.state().deliveries.contains(&delivery)
+        let deliveries = &self.state().deliveries;
+        deliveries
+            .iter()
+            .any(|it| it.url == url && it.alert == *alert)
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -144,11 +165,12 @@ impl Network {
         let (host, port) = address.rsplit_once(':').unwrap_or((address, "80"));
         let response = match host {
             "chaos" => Some(self.control(&request.method, path)),
-            "pager" | "tickets" if port == "8080" => Some(self.notify(request)),
+            "pager" | "tickets" | "heartbeat" if port == "8080" => Some(self.notify(request)),
             "shop-1" | "shop-2" | "shop-3" | "payments" if port == "8080" => {
                 self.state().services.respond(host, path)
             }
-            "pager" | "tickets" | "shop-1" | "shop-2" | "shop-3" | "payments" => None,
+            "pager" | "tickets" | "heartbeat" => None,
+            "shop-1" | "shop-2" | "shop-3" | "payments" => None,
             "alertmanager" | "prometheus" | "localhost" => None,
             _ => Some(Response::new(
                 "502 No Such Host",
@@ -171,7 +193,12 @@ impl Network {
             http::send(terminal, "POST", "/", &request.body).ok();
         } else {
             let alerts = yaml::list(&notification["alerts"]).into_iter();
-            let deliveries = alerts.map(|alert| (request.url.clone(), Alert::from_json(alert)));
+            let deliveries = alerts.map(|alert| Delivery {
+                url: request.url.clone(),
+                alert: Alert::from_json(alert),
+                annotations: alert["annotations"].clone(),
+                is_resolved: alert["status"] == "resolved",
+            });
             self.state().deliveries.extend(deliveries);
         }
         Response::ok("")

@@ -146,6 +146,12 @@ impl Prometheus {
         });
     }
 
+    /// Returns the state that the rules page shows for an alerting rule, such as `pending`.
+    pub fn rule_state(&self, name: &str) -> Option<String> {
+        let rule = self.rules().into_iter().find(|rule| rule["name"] == name)?;
+        Some(yaml::text(&rule["state"]))
+    }
+
     fn rules(&self) -> Vec<Value> {
         let page = self.server.get("/api/v1/rules");
         let groups = yaml::list(&page["data"]["groups"]).into_iter();

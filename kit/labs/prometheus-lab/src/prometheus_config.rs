@@ -3,12 +3,12 @@
 use std::path::{Component, Path};
 use std::sync::OnceLock;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use sim_common::yaml;
 
 use crate::document::{self, AllowedKeys, items_mut, or_fail};
 use crate::time::{self, MINUTE, Seconds, Speed};
-use crate::{Network, rule_file, tools};
+use crate::{Network, network, rule_file, tools};
 
 pub(crate) const FILE: &str = "prometheus.yml";
 
@@ -65,6 +65,17 @@ impl PrometheusConfig {
 
     pub(crate) fn empty() -> Self {
         Self(Value::Object(Default::default()))
+    }
+
+    /// Returns a configuration with one job, the rule file and the lab's Alertmanager.
+    pub(crate) fn for_job(job: &str, targets: &[String], interval: Seconds) -> Self {
+        let interval = time::format_duration(interval);
+        Self(json!({
+            "global": {"scrape_interval": interval, "evaluation_interval": interval},
+            "rule_files": [rule_file::FILE],
+            "alerting": {"alertmanagers": [{"static_configs": [{"targets": [network::ALERTMANAGER]}]}]},
+            "scrape_configs": [{"job_name": job, "static_configs": [{"targets": targets}]}],
+        }))
     }
 
     /// Returns the file's contents.

@@ -42,8 +42,29 @@ impl RuleFile {
 
     /// Returns the names of the alerting rules.
     pub fn alert_names(&self) -> Vec<String> {
-        let rules = self.groups().flat_map(|group| yaml::list(&group["rules"]));
-        rules.flat_map(|rule| yaml::texts(&rule["alert"])).collect()
+        let names = self.rules().flat_map(|rule| yaml::texts(&rule["alert"]));
+        names.collect()
+    }
+
+    /// Returns the recording and alerting rules of all groups.
+    pub fn rules(&self) -> impl Iterator<Item = &Value> {
+        self.groups().flat_map(|group| yaml::list(&group["rules"]))
+    }
+
+    /// Returns whether the file has this word anywhere, such as a metric's name.
+    pub fn mentions(&self, word: &str) -> bool {
+        self.text.contains(word)
+    }
+
+    /// Cuts every range to a few seconds, so that a test can wait for an alert to resolve.
+    pub fn with_short_ranges(mut self) -> Self {
+        for group in items_mut(&mut self.document, "/groups") {
+            for rule in items_mut(group, "/rules") {
+                rule["expr"] = time::shorten_ranges(&yaml::text(&rule["expr"])).into();
+            }
+        }
+        self.text = self.document.to_string();
+        self
     }
 
     /// Returns the longest evaluation interval that a group sets for itself.
@@ -57,7 +78,7 @@ impl RuleFile {
         intervals.map(|own| own.unwrap_or(global)).collect()
     }
 
-    fn groups(&self) -> impl Iterator<Item = &Value> {
+    pub(crate) fn groups(&self) -> impl Iterator<Item = &Value> {
         yaml::list(&self.document["groups"]).into_iter()
     }
 

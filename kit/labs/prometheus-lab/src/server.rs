@@ -104,7 +104,7 @@ impl Server {
 
     /// Queries the API.
     pub(crate) fn get(&self, path: &str) -> Value {
-        let Response { status, body } = self.send("GET", path, "");
+        let Response { status, body, .. } = self.send("GET", path, "");
         serde_json::from_str(&body)
             .unwrap_or_else(|_| panic!("{} responds to {path} with {status}: {body}", self.name))
     }

@@ -1,6 +1,8 @@
 //! Prometheus and Alertmanager together.
 
-use crate::time::Speed;
+use std::net::SocketAddr;
+
+use crate::time::{Seconds, Speed};
 use crate::{
     Alert, Alertmanager, AlertmanagerConfig, Network, Prometheus, PrometheusConfig, RuleFile,
 };
@@ -21,8 +23,38 @@ impl Stack {
         alertmanager: &AlertmanagerConfig,
     ) -> Self {
         let network = Network::start(Speed::Fast);
-        let alertmanager = Alertmanager::start_on(&network, alertmanager, Speed::Fast);
-        let prometheus = Prometheus::start_on(&network, prometheus, rules, Speed::Fast);
+        Self::start_on(&network, prometheus, rules, alertmanager, Speed::Fast)
+    }
+
+    /// Starts both servers for a project's running service. Prometheus scrapes its `replicas` as the
+    /// instances `JOB-1:9100` and so on, and evaluates the rules, every `interval`.
+    pub fn monitor(
+        job: &str,
+        replicas: &[SocketAddr],
+        interval: Seconds,
+        rules: &RuleFile,
+        alertmanager: &AlertmanagerConfig,
+        speed: Speed,
+    ) -> Self {
+        let network = Network::start(speed);
+        let targets = Vec::from_iter((1..=replicas.len()).map(|it| format!("{job}-{it}:9100")));
+        for (target, address) in targets.iter().zip(replicas) {
+            network.add_server(target, *address);
+        }
+
+        let prometheus = PrometheusConfig::for_job(job, &targets, interval);
+        Self::start_on(&network, &prometheus, rules, alertmanager, speed)
+    }
+
+    fn start_on(
+        network: &Network,
+        prometheus: &PrometheusConfig,
+        rules: &RuleFile,
+        alertmanager: &AlertmanagerConfig,
+        speed: Speed,
+    ) -> Self {
+        let alertmanager = Alertmanager::start_on(network, alertmanager, speed);
+        let prometheus = Prometheus::start_on(network, prometheus, rules, speed);
         Self {
             prometheus,
             alertmanager,

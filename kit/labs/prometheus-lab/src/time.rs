@@ -17,6 +17,8 @@ pub(crate) const SPEEDUP: u32 = 150;
 const SHORTEST: Duration = Duration::from_millis(100);
 /// The tests only wait for states, so a longer wait wouldn't prove anything more.
 const LONGEST: Duration = Duration::from_secs(1);
+/// Long enough for several scrapes, even if a busy machine misses some.
+const SHORT_RANGE: &str = "4s";
 
 /// The units in milliseconds.
 const UNITS: [(&str, u64); 7] = [
@@ -31,8 +33,10 @@ const UNITS: [(&str, u64); 7] = [
 
 /// Whether a server keeps the learner's durations.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Speed {
+pub enum Speed {
+    /// It keeps them.
     Real,
+    /// It shortens each to at most a second.
     Fast,
 }
 
@@ -90,17 +94,41 @@ pub(crate) fn shorten_settings(section: &mut Value, keys: &[&str]) {
 /// Shortens the offsets and the subquery steps in PromQL, because each has to pass before the query
 /// has a result. Ranges are left alone, so that they still have samples after a few slow scrapes.
 pub(crate) fn shorten_query(query: &str) -> String {
+    replace_durations(query, |role, seconds| {
+        (role == Role::Delay).then(|| shortened(seconds))
+    })
+}
+
+/// Shortens the ranges in PromQL, so that a query soon forgets what is over.
+pub(crate) fn shorten_ranges(query: &str) -> String {
+    replace_durations(query, |role, _| {
+        (role == Role::Range).then(|| SHORT_RANGE.into())
+    })
+}
+
+/// What a duration in a query is for.
+#[derive(PartialEq, Eq)]
+enum Role {
+    Range,
+    /// An offset or a subquery's step.
+    Delay,
+}
+
+fn replace_durations(query: &str, replace: impl Fn(Role, Seconds) -> Option<String>) -> String {
     let mut result = String::new();
     let mut is_in_brackets = false;
 
     for token in query.split_inclusive(|it: char| !it.is_alphanumeric()) {
         let word = token.trim_end_matches(|it: char| !it.is_alphanumeric());
         let before = result.trim_end();
-        let is_delay = before.ends_with("offset") || is_in_brackets && before.ends_with(':');
-        match parse(word) {
-            Some(duration) if is_delay => result += &shortened(duration.as_secs()),
-            _ => result += word,
-        }
+        let role = if before.ends_with("offset") || is_in_brackets && before.ends_with(':') {
+            Some(Role::Delay)
+        } else {
+            before.ends_with('[').then_some(Role::Range)
+        };
+        let duration = role.zip(parse(word));
+        let replacement = duration.and_then(|(role, duration)| replace(role, duration.as_secs()));
+        result += replacement.as_deref().unwrap_or(word);
 
         let separator = &token[word.len()..];
         result += separator;
@@ -132,6 +160,14 @@ mod tests {
         assert_eq!(
             shorten_query("max_over_time(job:up:5m[2m:30s]) - rate(x[5m] offset 1m)"),
             "max_over_time(job:up:5m[2m:200ms]) - rate(x[5m] offset 400ms)"
+        );
+    }
+
+    #[test]
+    fn ranges_are_shortened_separately() {
+        assert_eq!(
+            shorten_ranges("max_over_time(job:up:5m[2m:30s]) - rate(x[ 1h30m ] offset 1m)"),
+            "max_over_time(job:up:5m[4s:30s]) - rate(x[ 4s ] offset 1m)"
         );
     }
 }

@@ -37,7 +37,9 @@ pub use demo::Demo;
 pub use evidence::collect_evidence;
 pub use grpc::{Call, Client, Code, Dependency, Incoming, Rpc, Status};
 pub use otlp::{ExportRequest, Span, SpanKind};
-pub use report::{check, check_eq, fail, note, retry, wait, wait_up_to};
+pub use report::{
+    check, check_eq, eventually, eventually_within, fail, note, retry, wait, wait_up_to,
+};
 pub use requests::{create, estimate, get, health, scan, unique_id, watch};
 pub use service::{Env, Service};
 pub use subprocess::{Port, Signal};

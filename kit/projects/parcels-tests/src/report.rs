@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use subprocess::report::{abbreviate, exit_section, log_section, section};
 use subprocess::{
-    Log, PATIENCE, Process, Wait, awaited, has_timed_out, poll_silently, record_timeout,
+    Log, PATIENCE, Process, Wait, awaited, has_timed_out, poll_silently, record_received,
+    record_timeout,
 };
 
 const MAX_NOTES: usize = 12;
@@ -136,6 +137,33 @@ pub fn wait_up_to<T>(limit: Duration, expected: &str, attempt: impl FnMut() -> O
         fail(expected, "The test gave up waiting.");
     };
     value
+}
+
+/// Like [`wait`], for an attempt whose error says what it found. The learner sees that meanwhile.
+#[track_caller]
+pub fn eventually<T>(expected: &str, attempt: impl FnMut() -> Result<T, String>) -> T {
+    eventually_within(patience(), expected, attempt)
+}
+
+/// Like [`eventually`], and fails the test after `limit`.
+#[track_caller]
+pub fn eventually_within<T>(
+    limit: Duration,
+    expected: &str,
+    mut attempt: impl FnMut() -> Result<T, String>,
+) -> T {
+    let check = || attempt().map_err(|actual| record_received(|| actual)).ok();
+    if let Some(value) = poll_until(expected, limit, check) {
+        return value;
+    }
+
+    match attempt() {
+        Ok(value) => value,
+        Err(actual) => {
+            record_timeout();
+            fail(expected, actual)
+        }
+    }
 }
 
 /// Like [`wait`], for an attempt that makes calls. The report only has those of the last attempt.

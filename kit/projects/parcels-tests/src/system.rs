@@ -63,7 +63,13 @@ impl System {
     /// Starts the service with mutual TLS.
     #[track_caller]
     pub fn secure(routing: Routing) -> Self {
-        Self::start_secure(routing, Collector::start(), Env::new())
+        Self::secure_with_env(routing, Env::new())
+    }
+
+    /// Like [`System::secure`], with additional variables.
+    #[track_caller]
+    pub fn secure_with_env(routing: Routing, env: Env) -> Self {
+        Self::start_secure(routing, Collector::start(), env)
     }
 
     /// Starts the service with mutual TLS and tracing.

@@ -1,6 +1,6 @@
 //! A Prometheus simulator: samples, PromQL queries, and recording and alerting rules.
 //!
-//! * [`Page`] parses the text exposition format.
+//! * [`Page`] parses the text exposition format, to which [`openmetrics`] converts its successor.
 //! * [`Store`] holds samples with millisecond timestamps, and [`Query`] evaluates PromQL against
 //!   it.
 //! * [`Rules`] parses a rule file and evaluates it step by step.
@@ -25,6 +25,7 @@ mod error;
 mod exposition;
 pub mod grafana;
 mod labels;
+pub mod openmetrics;
 mod query;
 mod rules;
 mod store;

@@ -86,7 +86,18 @@ impl Client {
 
     /// Starts a call whose response isn't read until [`Call::resume`].
     pub fn send_paused<R: Rpc>(&self, request: R) -> Call<R> {
-        let mut description = format!("{} {request}", R::method());
+        self.start(R::PATH, R::method(), request)
+    }
+
+    /// Like [`Client::send`], to another method than the request's own, such as `/a.Service/Method`.
+    pub fn send_to<R: Rpc>(&self, path: &str, request: R) -> Call<R> {
+        let call = self.start(path, path, request);
+        call.resume();
+        call
+    }
+
+    fn start<R: Rpc>(&self, path: &str, name: &str, request: R) -> Call<R> {
+        let mut description = format!("{name} {request}");
         for (key, value) in &self.metadata {
             description += &match wire::parse_timeout(value) {
                 Some(timeout) if key == "grpc-timeout" => format!(", timeout: {timeout:?}"),
@@ -97,7 +108,7 @@ impl Client {
             description += &format!(" with {identity}");
         }
 
-        let opening = self.clone().open(R::PATH, wire::frame(&request));
+        let opening = self.clone().open(path.into(), wire::frame(&request));
         Call::start(&description, opening)
     }
 
@@ -122,7 +133,7 @@ impl Client {
         )
     }
 
-    async fn open(self, path: &'static str, body: Bytes) -> Result<ResponseFuture, Error> {
+    async fn open(self, path: String, body: Bytes) -> Result<ResponseFuture, Error> {
         let scheme = if self.tls.is_some() { "https" } else { "http" };
         let mut request = Request::post(format!("{scheme}://{}{path}", self.address))
             .header("content-type", wire::CONTENT_TYPE)
