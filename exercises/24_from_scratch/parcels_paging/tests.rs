@@ -817,3 +817,15 @@ fn finally_a_real_outage_pages_and_resolves() {
     );
     wait_for_pager("the page must resolve", Estimated, |it| it.is_resolved);
 }
+
+#[test]
+#[ignore]
+fn serve_until_stopped() {
+    parcels_monitoring::serve();
+}
+
+#[test]
+#[ignore]
+fn collect_evidence() {
+    parcels_monitoring::collect_evidence();
+}

@@ -22,6 +22,9 @@ const SENTINEL: &str = "backlings_sentinel";
 /// Starting amtool several times can take a busy machine longer than a script usually gets.
 const SCRIPT_TIME_LIMIT: Duration = Duration::from_secs(25);
 
+/// As for Conduit, so that the default port 8080 gives 8092.
+const PORT_OFFSET: u16 = 12;
+
 /// An Alertmanager that notifies the receivers on the lab's [`Network`].
 pub struct Alertmanager {
     pub(crate) server: Server,
@@ -52,7 +55,7 @@ impl Alertmanager {
         }
 
         let alertmanager = Self {
-            server: Server::start("Alertmanager", &copy, &[], &[]),
+            server: Server::start("Alertmanager", PORT_OFFSET, &copy, &[], &[]),
             network: network.clone(),
             config: config.clone(),
             sentinels: AtomicUsize::new(0),

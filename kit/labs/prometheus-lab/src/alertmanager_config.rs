@@ -159,6 +159,12 @@ impl AlertmanagerConfig {
                 route["group_wait"] = time::shortened(timing.group_wait).into();
                 route["group_interval"] = time::shortened(timing.group_interval).into();
             });
+        } else if speed == Speed::Scaled {
+            visit_routes(&mut copy["route"], &mut |route, _, timing| {
+                route["group_wait"] = time::scaled(timing.group_wait).into();
+                route["group_interval"] = time::scaled(timing.group_interval).into();
+                route["repeat_interval"] = time::scaled(timing.repeat_interval).into();
+            });
         }
         copy
     }

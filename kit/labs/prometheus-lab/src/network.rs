@@ -4,17 +4,17 @@ use std::collections::BTreeMap;
 use std::io::{self, BufReader};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::thread;
+use std::{mem, thread};
 
 use http_tests::wire::http::{header, read_any_request_head, read_body};
 use serde_json::Value;
 use sim_common::yaml;
 use subprocess::lock;
 
-use crate::Alert;
 use crate::http::{self, Response};
 use crate::services::{OUTAGES, Services};
 use crate::time::Speed;
+use crate::{Alert, nearby_port};
 
 pub(crate) const ALERTMANAGER: &str = "alertmanager:9093";
 /// The usual example configuration scrapes Prometheus itself.
@@ -25,8 +25,12 @@ const WEBHOOKS: [&str; 5] = [
     "http://pager:8080/payments",
     "http://pager:8080/parcels",
     "http://tickets:8080/alerts",
-    "http://heartbeat:8080/parcels",
+    HEARTBEAT,
 ];
+const HEARTBEAT: &str = "http://heartbeat:8080/parcels";
+
+/// As for Conduit's outages, so that the default port 8080 gives 8085.
+const PORT_OFFSET: u16 = 5;
 
 /// The lab's hosts. On port 8080, they are `shop-1` to `shop-3`, `payments`, and the receivers
 /// `pager`, `tickets` and `heartbeat`.
@@ -56,6 +60,10 @@ struct State {
     deliveries: Vec<Delivery>,
     /// The webhook that prints notifications during `backlings serve`.
     terminal: Option<SocketAddr>,
+    /// The alerts in the last heartbeat that was printed.
+    heartbeat: Vec<Alert>,
+    /// The outages that the learner can start.
+    outages: Vec<&'static str>,
 }
 
 struct Request {
@@ -68,8 +76,9 @@ struct Request {
 
 impl Network {
     pub(crate) fn start(speed: Speed) -> Self {
-        let listener =
-            TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("the tests can listen on loopback");
+        let port = nearby_port(PORT_OFFSET).unwrap_or(0);
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))
+            .expect("the tests can listen on loopback");
         let network = Self {
             address: listener.local_addr().expect("a listener has an address"),
             state: Arc::new(Mutex::new(State {
@@ -77,6 +86,8 @@ impl Network {
                 servers: BTreeMap::new(),
                 deliveries: Vec::new(),
                 terminal: None,
+                heartbeat: Vec::new(),
+                outages: OUTAGES.into(),
             })),
         };
 
@@ -93,7 +104,20 @@ impl Network {
     /// Takes down a host such as `shop-1`. With `errors`, half of the shop's requests fail instead.
     pub fn start_outage(&self, name: &str) {
         assert!(OUTAGES.contains(&name), "there is no outage named {name}");
-        self.state().services.set_outage(name, true);
+        self.set_outage(name, true);
+    }
+
+    pub(crate) fn set_outage(&self, name: &str, is_active: bool) {
+        self.state().services.set_outage(name, is_active);
+    }
+
+    pub(crate) fn has_outage(&self, name: &str) -> bool {
+        self.state().services.has_outage(name)
+    }
+
+    /// Replaces the outages that the learner can start.
+    pub(crate) fn offer_outages(&self, names: &[&'static str]) {
+        self.state().outages = names.into();
     }
 
     /// Returns what the webhooks have received, oldest first.
@@ -145,9 +169,14 @@ impl Network {
         if request.method == "CONNECT" {
             return Response::new("502 No Host In This Lab Uses HTTPS", "");
         }
+        // Without a host, this is a request to the proxy itself.
         let Some((address, path)) = split_url(&request.url) else {
-            return Response::not_found();
+            return self.control(&request.method, &request.url);
         };
+        let (host, port) = address.rsplit_once(':').unwrap_or((address, "80"));
+        if self.has_outage(host) {
+            return refused();
+        }
 
         let server = self.state().servers.get(address).copied();
         if let Some(server) = server {
@@ -162,7 +191,6 @@ impl Network {
             return response.unwrap_or_else(|_| refused());
         }
 
-        let (host, port) = address.rsplit_once(':').unwrap_or((address, "80"));
         let response = match host {
             "chaos" => Some(self.control(&request.method, path)),
             "pager" | "tickets" | "heartbeat" if port == "8080" => Some(self.notify(request)),
@@ -190,7 +218,9 @@ impl Network {
 
         let terminal = self.state().terminal;
         if let Some(terminal) = terminal {
-            http::send(terminal, "POST", "/", &request.body).ok();
+            if request.url != HEARTBEAT || self.is_new_heartbeat(&notification) {
+                http::send(terminal, "POST", "/", &request.body).ok();
+            }
         } else {
             let alerts = yaml::list(&notification["alerts"]).into_iter();
             let deliveries = alerts.map(|alert| Delivery {
@@ -204,17 +234,25 @@ impl Network {
         Response::ok("")
     }
 
+    /// A heartbeat repeats every few seconds, which would push the pages off the screen.
+    fn is_new_heartbeat(&self, notification: &Value) -> bool {
+        let alerts = yaml::list(&notification["alerts"]).into_iter();
+        let alerts = Vec::from_iter(alerts.map(Alert::from_json));
+        mem::replace(&mut self.state().heartbeat, alerts.clone()) != alerts
+    }
+
     /// Starts or ends an outage, with the same requests as Conduit's paging drill.
     fn control(&self, method: &str, path: &str) -> Response {
         let name = path.strip_prefix("/outages/").unwrap_or_default();
-        if !OUTAGES.contains(&name) || !["PUT", "DELETE"].contains(&method) {
-            let names = OUTAGES.join(", ");
+        let outages = self.state().outages.clone();
+        if !outages.contains(&name) || !["PUT", "DELETE"].contains(&method) {
+            let names = outages.join(", ");
             let usage = format!("Use PUT or DELETE on /outages/NAME, with one of: {names}.\n");
             return Response::new("404 Not Found", usage);
         }
 
         let is_active = method == "PUT";
-        self.state().services.set_outage(name, is_active);
+        self.set_outage(name, is_active);
         let verb = if is_active { "started" } else { "ended" };
         Response::ok(format!("The outage `{name}` has {verb}.\n"))
     }

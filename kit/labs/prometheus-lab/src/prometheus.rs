@@ -9,6 +9,9 @@ use crate::server::Server;
 use crate::time::{Seconds, Speed};
 use crate::{Alert, Network, PrometheusConfig, RuleFile, network, rule_file};
 
+/// As for Conduit, so that the default port 8080 gives 8091.
+const PORT_OFFSET: u16 = 11;
+
 /// A Prometheus that scrapes the lab's [`Network`].
 pub struct Prometheus {
     pub(crate) server: Server,
@@ -51,11 +54,11 @@ impl Prometheus {
         let flags: &[&str] = match speed {
             Speed::Real => &[],
             // An alert is lost if it fires before Prometheus has discovered Alertmanager.
-            Speed::Fast => &["--rules.alert.resend-delay=1s"],
+            Speed::Fast | Speed::Scaled => &["--rules.alert.resend-delay=1s"],
         };
         let copy = config.copy(network, speed);
         let files = [(rule_file::FILE, &*rules.copy(speed))];
-        let server = Server::start("Prometheus", &copy, &files, flags);
+        let server = Server::start("Prometheus", PORT_OFFSET, &copy, &files, flags);
 
         for name in network::PROMETHEUS {
             network.add_server(name, server.address);
@@ -152,7 +155,7 @@ impl Prometheus {
         Some(yaml::text(&rule["state"]))
     }
 
-    fn rules(&self) -> Vec<Value> {
+    pub(crate) fn rules(&self) -> Vec<Value> {
         let page = self.server.get("/api/v1/rules");
         let groups = yaml::list(&page["data"]["groups"]).into_iter();
         let rules = groups.flat_map(|group| yaml::list(&group["rules"]));

@@ -127,6 +127,9 @@ impl PrometheusConfig {
                 job["scrape_interval"] = FAST_SCRAPES.into();
                 job["scrape_timeout"] = FAST_SCRAPES.into();
             }
+        } else if speed == Speed::Scaled {
+            let intervals = ["scrape_interval", "evaluation_interval"];
+            time::replace_settings(&mut copy["global"], &intervals, time::scaled);
         }
         copy
     }

@@ -84,16 +84,18 @@ impl RuleFile {
 
     /// Returns the file that Prometheus really loads.
     pub(crate) fn copy(&self, speed: Speed) -> String {
-        if speed == Speed::Real {
-            return self.text.clone();
-        }
+        let (duration, query): (fn(Seconds) -> String, fn(&str) -> String) = match speed {
+            Speed::Real => return self.text.clone(),
+            Speed::Fast => (time::shortened, time::shorten_query),
+            Speed::Scaled => (time::scaled, time::scale_query),
+        };
 
         let mut copy = self.document.clone();
         for group in items_mut(&mut copy, "/groups") {
-            time::shorten_settings(group, &["interval", "query_offset"]);
+            time::replace_settings(group, &["interval", "query_offset"], duration);
             for rule in items_mut(group, "/rules") {
-                time::shorten_settings(rule, &["for", "keep_firing_for"]);
-                rule["expr"] = time::shorten_query(&yaml::text(&rule["expr"])).into();
+                time::replace_settings(rule, &["for", "keep_firing_for"], duration);
+                rule["expr"] = query(&yaml::text(&rule["expr"])).into();
             }
         }
         copy.to_string()

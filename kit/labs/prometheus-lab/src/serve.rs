@@ -1,9 +1,9 @@
 //! Puts the learner on call, during `backlings serve`.
 
-use std::net::Ipv4Addr;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
 use std::time::{Duration, Instant};
-use std::{fs, thread};
+use std::{env, fs, thread};
 
 use tool_runner::{Terminal, variable};
 
@@ -29,10 +29,7 @@ const RESEND_INTERVAL: Duration = Duration::from_secs(15);
 /// `situation` and `commands`.
 pub fn serve(situation: &str, outages: &[&str], alerts: &[Alert], commands: &[&str]) -> ! {
     let network = Network::start(Speed::Real);
-    let pager_port: u16 = variable("BACKLINGS_PAGER_PORT")
-        .parse()
-        .expect("backlings passes a port");
-    network.print_notifications_with((Ipv4Addr::LOCALHOST, pager_port).into());
+    network.print_notifications_with(pager());
     for outage in outages {
         network.start_outage(outage);
     }
@@ -65,6 +62,21 @@ pub fn serve(situation: &str, outages: &[&str], alerts: &[Alert], commands: &[&s
     watch_files(&prometheus, &alertmanager, alerts)
 }
 
+/// Returns the webhook with which backlings prints notifications.
+pub(crate) fn pager() -> SocketAddr {
+    let port = variable("BACKLINGS_PAGER_PORT").parse();
+    (Ipv4Addr::LOCALHOST, port.expect("backlings passes a port")).into()
+}
+
+/// During `serve`, returns the port that is `offset` above the service's, if it's free. The learner's
+/// commands and browser tabs then still work after a restart.
+pub fn nearby_port(offset: u16) -> Option<u16> {
+    let service: u16 = env::var("BACKLINGS_PORT").ok()?.parse().ok()?;
+    let port = service.checked_add(offset)?;
+    TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok()?;
+    Some(port)
+}
+
 fn watch_files(prometheus: &Prometheus, alertmanager: &Alertmanager, alerts: &[Alert]) -> ! {
     let dir = variable("BACKLINGS_LAB_DIR");
     let mut logs = [
@@ -94,7 +106,8 @@ fn watch_files(prometheus: &Prometheus, alertmanager: &Alertmanager, alerts: &[A
         }
 
         tool_runner::Process::require_all_running();
-        logs.iter_mut().for_each(LogTail::print_new_problems);
+        logs[0].print_new_problems(&prometheus.server);
+        logs[1].print_new_problems(&alertmanager.server);
         thread::sleep(POLL_INTERVAL);
     }
 }
@@ -123,23 +136,21 @@ fn reload(
 }
 
 /// Prints a server's warnings and errors as they appear.
-struct LogTail<'a> {
+pub(crate) struct LogTail {
     name: &'static str,
-    server: &'a Server,
     printed: usize,
 }
 
-impl<'a> LogTail<'a> {
-    fn new(name: &'static str, server: &'a Server) -> Self {
+impl LogTail {
+    pub(crate) fn new(name: &'static str, server: &Server) -> Self {
         Self {
             name,
-            server,
             printed: server.problems().len(),
         }
     }
 
-    fn print_new_problems(&mut self) {
-        for problem in self.server.problems().iter().skip(self.printed) {
+    pub(crate) fn print_new_problems(&mut self, server: &Server) {
+        for problem in server.problems().iter().skip(self.printed) {
             println!("{:10} | {problem}", self.name);
             self.printed += 1;
         }

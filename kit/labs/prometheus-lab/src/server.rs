@@ -9,7 +9,7 @@ use test_events::Kind;
 use tool_runner::{Process, Tool, variable};
 
 use crate::http::{self, Response};
-use crate::tools;
+use crate::{nearby_port, tools};
 
 /// Every wait is for a state that a working server is certain to reach, so this is generous.
 const PATIENCE: Duration = Duration::from_secs(50);
@@ -23,16 +23,19 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    /// Runs backlings' script for the server, in a directory that has `files`.
+    /// Runs backlings' script for the server, in a directory that has `files`. In `serve`, it
+    /// listens on the [`nearby_port`] with this offset.
     pub(crate) fn start(
         name: &'static str,
+        port_offset: u16,
         config: &Value,
         files: &[(&str, &str)],
         flags: &[&str],
     ) -> Self {
         let program_variable = format!("BACKLINGS_{}", name.to_uppercase());
         let port = Port::reserve();
-        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port.number()));
+        let number = nearby_port(port_offset).unwrap_or(port.number());
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, number));
         let shell = Tool::new("sh", "/bin/sh")
             .env("PROGRAM", &variable(&program_variable))
             .env("CONFIG", &config.to_string())

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Instant;
 
 use crate::http::Response;
-use crate::time::{SPEEDUP, Speed};
+use crate::time::{SCALE, SPEEDUP, Speed};
 
 /// The outage in which half of the shop's requests fail. The others are named after a host.
 const ERRORS: &str = "errors";
@@ -43,6 +43,10 @@ impl Services {
         }
     }
 
+    pub(crate) fn has_outage(&self, name: &str) -> bool {
+        self.outages.contains(name)
+    }
+
     /// Returns `None` if the host is down.
     pub(crate) fn respond(&mut self, host: &str, path: &str) -> Option<Response> {
         if self.outages.contains(host) {
@@ -67,6 +71,7 @@ impl Services {
         let elapsed = match self.speed {
             Speed::Real => now - self.counted_until,
             Speed::Fast => (now - self.counted_until) * SPEEDUP,
+            Speed::Scaled => (now - self.counted_until) * SCALE,
         };
         self.counted_until = now;
 

@@ -14,6 +14,8 @@ pub const HOUR: Seconds = 60 * MINUTE;
 
 /// How many times faster time passes in the tests.
 pub(crate) const SPEEDUP: u32 = 150;
+/// How many times faster time passes at [`Speed::Scaled`].
+pub const SCALE: u32 = 15;
 const SHORTEST: Duration = Duration::from_millis(100);
 /// The tests only wait for states, so a longer wait wouldn't prove anything more.
 const LONGEST: Duration = Duration::from_secs(1);
@@ -38,6 +40,8 @@ pub enum Speed {
     Real,
     /// It shortens each to at most a second.
     Fast,
+    /// It divides each by [`SCALE`], so a learner sees the real order of events without the real wait.
+    Scaled,
 }
 
 /// Formats a duration as Prometheus does, such as `1m30s`.
@@ -82,13 +86,24 @@ pub(crate) fn shortened(seconds: Seconds) -> String {
     format!("{}ms", duration.as_millis())
 }
 
-/// Shortens those of `keys` that `section` has.
-pub(crate) fn shorten_settings(section: &mut Value, keys: &[&str]) {
+/// Returns the duration that replaces `seconds` at [`Speed::Scaled`].
+pub(crate) fn scaled(seconds: Seconds) -> String {
+    let duration = Duration::from_secs(seconds) / SCALE;
+    format!("{}ms", duration.as_millis())
+}
+
+/// Replaces the durations of those of `keys` that `section` has.
+pub(crate) fn replace_settings(section: &mut Value, keys: &[&str], replace: fn(Seconds) -> String) {
     for key in keys {
         if let Some(seconds) = setting(&section[key]) {
-            section[key] = shortened(seconds).into();
+            section[key] = replace(seconds).into();
         }
     }
+}
+
+/// Divides every duration in PromQL by [`SCALE`].
+pub(crate) fn scale_query(query: &str) -> String {
+    replace_durations(query, |_, seconds| Some(scaled(seconds)))
 }
 
 /// Shortens the offsets and the subquery steps in PromQL, because each has to pass before the query
@@ -153,6 +168,14 @@ mod tests {
         for invalid in ["", "5", "m", "5xx", "99999999999999999y"] {
             assert_eq!(parse(invalid), None, "{invalid}");
         }
+    }
+
+    #[test]
+    fn scaling_keeps_the_proportions_of_a_query() {
+        assert_eq!(
+            scale_query("max_over_time(job:up:5m[1h:30s]) - rate(x[5m] offset 1m)"),
+            "max_over_time(job:up:5m[240000ms:2000ms]) - rate(x[20000ms] offset 4000ms)"
+        );
     }
 
     #[test]

@@ -14,7 +14,10 @@ pub const CALLS: &str = "grpc_server_handled_total";
 pub const DURATION: &str = "grpc_server_handling_seconds";
 
 /// The port on which a service is to serve its metrics.
-pub struct Endpoint(Port);
+pub struct Endpoint {
+    port: u16,
+    _reservation: Port,
+}
 
 /// How far each counter and each series of a histogram has moved between two scrapes.
 #[derive(Clone, Debug)]
@@ -23,17 +26,28 @@ pub struct Change(pub Vector);
 impl Endpoint {
     /// Finds a free port.
     pub fn reserve() -> Self {
-        Self(Port::reserve())
+        let reservation = Port::reserve();
+        Self {
+            port: reservation.number(),
+            _reservation: reservation,
+        }
+    }
+
+    /// Prefers the port after the service's own, which stays the same when `serve` restarts.
+    pub(crate) fn for_learner() -> Self {
+        let mut endpoint = Self::reserve();
+        endpoint.port = prometheus_lab::nearby_port(1).unwrap_or(endpoint.port);
+        endpoint
     }
 
     /// Returns the address to scrape.
     pub fn address(&self) -> SocketAddr {
-        (Ipv4Addr::LOCALHOST, self.0.number()).into()
+        (Ipv4Addr::LOCALHOST, self.port).into()
     }
 
     /// Returns the variable that tells the service about the port.
     pub fn env(&self) -> Env {
-        vec![("METRICS_PORT", self.0.number().to_string())]
+        vec![("METRICS_PORT", self.port.to_string())]
     }
 
     /// Starts a service with this endpoint, and with mutual TLS for its calls.
@@ -170,10 +184,7 @@ pub fn describe(changes: &[(Labels, f64)]) -> String {
 
 /// Returns whether a series only ever increases.
 pub(crate) fn is_cumulative(page: &Page, labels: &Labels) -> bool {
-    let name = &labels[NAME];
-    let family = name.rsplit_once('_').map_or("", |(family, _)| family);
-    let declared = page.types.get(name).or(page.types.get(family));
-    declared.is_some_and(|kind| kind == "counter" || kind == "histogram")
+    matches!(page.type_of(&labels[NAME]), "counter" | "histogram")
 }
 
 /// Some libraries add a prefix or a suffix to the name that they are given.

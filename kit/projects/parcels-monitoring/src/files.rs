@@ -33,7 +33,7 @@ pub fn alertmanager_config() -> AlertmanagerConfig {
     config.clone().unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn read(name: &str) -> Result<String, String> {
+pub(crate) fn read(name: &str) -> Result<String, String> {
     let bytes = fs::read(project_dir().join(name)).map_err(|error| match error.kind() {
         ErrorKind::NotFound => format!("the project must have the file {name}"),
         _ => format!("{name} can't be read: {error}"),

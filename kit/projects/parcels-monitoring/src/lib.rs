@@ -13,15 +13,20 @@
 //! scenario.replay().expect_alerts("ParcelsDown", 1, 5 * MINUTE, 5 * MINUTE);
 //! ```
 
+mod dashboard;
 mod endpoint;
 mod files;
 mod outcome;
 mod recording;
 mod replay;
 mod scenario;
+mod serve;
+mod traffic;
 
+pub use dashboard::collect_evidence;
 pub use endpoint::{CALLS, Change, DURATION, Endpoint, describe};
 pub use files::{ALERTMANAGER_FILE, RULE_FILE, alertmanager_config, require_alert, rule_file};
 pub use outcome::Outcome;
 pub use replay::Replay;
 pub use scenario::{INTERVAL, JOB, Replica, Scenario};
+pub use serve::serve;

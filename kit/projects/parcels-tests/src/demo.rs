@@ -1,6 +1,8 @@
 //! Runs the service for `backlings serve`, with the servers and certificates that it needs.
 
 use std::path::PathBuf;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use std::{env, fs, thread};
 
@@ -18,14 +20,39 @@ use crate::service::{Env, Service};
 pub struct Demo {
     env: Env,
     has_routing: bool,
+    is_routing_down: Arc<AtomicBool>,
     certificates: Option<PathBuf>,
     collector: Option<Collector>,
+}
+
+/// The service and the servers of a [`Demo`], which all stop on drop.
+pub struct RunningDemo {
+    service: Service,
+    _routing: Option<Server>,
+    _collector: Option<Collector>,
+}
+
+impl RunningDemo {
+    /// Returns whether the service exits within `limit`. Panics unless it does so with status 0.
+    pub fn wait(&self, limit: Duration) -> bool {
+        let Some(status) = self.service.process().wait(limit) else {
+            return false;
+        };
+        assert!(status.success(), "the service {}", describe_exit(status));
+        true
+    }
 }
 
 impl Demo {
     /// Adds a routing service that prints its calls.
     pub fn with_routing(mut self) -> Self {
         self.has_routing = true;
+        self
+    }
+
+    /// Makes the routing service fail its calls while `is_down` is set.
+    pub fn with_routing_outage(mut self, is_down: Arc<AtomicBool>) -> Self {
+        self.is_routing_down = is_down;
         self
     }
 
@@ -65,7 +92,12 @@ impl Demo {
     }
 
     /// Prints commands to try, and runs the service until it exits.
-    pub fn run(mut self) {
+    pub fn run(self) {
+        self.start().wait(Duration::MAX);
+    }
+
+    /// Prints commands to try, and starts the service.
+    pub fn start(mut self) -> RunningDemo {
         let port = env::var("BACKLINGS_PORT")
             .expect("BACKLINGS_PORT is not set. Run this with `backlings serve`.");
         self.print_commands(&port);
@@ -83,8 +115,10 @@ impl Demo {
                 service.process().pid()
             );
         }
-        if let Some(status) = service.process().wait(Duration::MAX) {
-            assert!(status.success(), "the service {}", describe_exit(status));
+        RunningDemo {
+            service,
+            _routing: routing,
+            _collector: self.collector,
         }
     }
 
@@ -92,7 +126,10 @@ impl Demo {
         let pki = Pki::get();
         let has_tls = self.certificates.is_some();
         let tls = has_tls.then(|| pki.server(&pki.trusted.issue(&[ROUTING])));
-        Server::start(0, tls, plan_route)
+        let is_down = self.is_routing_down.clone();
+        Server::start(0, tls, move |call| {
+            plan_route(call, is_down.load(Ordering::Relaxed));
+        })
     }
 
     fn print_commands(&self, port: &str) {
@@ -137,10 +174,11 @@ fn certificate_dir() -> PathBuf {
     dir
 }
 
-fn plan_route(call: Incoming<PlanRouteRequest>) {
+fn plan_route(call: Incoming<PlanRouteRequest>, is_down: bool) {
     println!("routing: {call}");
 
     match call.request.destination.as_str() {
+        _ if is_down => call.fail(Code::Unavailable),
         "Atlantis" => call.fail(Code::NotFound),
         "Antarctica" => {
             thread::spawn(move || {

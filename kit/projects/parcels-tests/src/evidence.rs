@@ -32,7 +32,7 @@ pub fn collect_evidence() {
         .iter()
         .map(|span| format!("{}\n", span_json(span, start)))
         .collect();
-    let log = system.service.program.log.lines();
+    let log = system.service.log();
     let logs: String = log
         .iter()
         .map(|line| format!("{}\n", json!({"message": line})))

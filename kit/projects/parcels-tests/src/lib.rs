@@ -33,7 +33,7 @@ mod trace_context;
 
 pub use certificates::{Authority, Identity, Pki, ROUTING, SCANNER, SHOP};
 pub use collector::Collector;
-pub use demo::Demo;
+pub use demo::{Demo, RunningDemo};
 pub use evidence::collect_evidence;
 pub use grpc::{Call, Client, Code, Dependency, Incoming, Rpc, Status};
 pub use otlp::{ExportRequest, Span, SpanKind};

@@ -85,6 +85,11 @@ impl Service {
         &self.program.process
     }
 
+    /// Returns the lines that the program has printed.
+    pub fn log(&self) -> Vec<String> {
+        self.program.log.lines()
+    }
+
     /// Sends a signal to the program.
     pub fn signal(&self, signal: Signal) {
         note(format!(

@@ -39,6 +39,13 @@ impl Page {
         Ok(page)
     }
 
+    /// Returns the declared type of a metric, or of the histogram or summary that it belongs to.
+    pub fn type_of(&self, name: &str) -> &str {
+        let family = name.rsplit_once('_').map_or(name, |(family, _)| family);
+        let declared = self.types.get(name).or(self.types.get(family));
+        declared.map_or("untyped", String::as_str)
+    }
+
     /// Returns the sum of the samples that have all of these labels, or `None` if there are none.
     /// `le` is compared numerically.
     #[track_caller]
