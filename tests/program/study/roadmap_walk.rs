@@ -52,6 +52,7 @@ const SAME_SUBJECT: [(&str, &[&str]); 12] = [
             "conduit_tracing",
             "conduit_metrics",
             "parcels_tracing",
+            "parcels_paging",
         ],
     ),
     (
