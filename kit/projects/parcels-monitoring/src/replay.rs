@@ -26,7 +26,7 @@ impl Scenario {
         static REPLAYS: Mutex<BTreeMap<&str, &OnceLock<Replay>>> = Mutex::new(BTreeMap::new());
         let replay = *lock(&REPLAYS)
             .entry(self.about)
-            .or_insert_with(|| Box::leak(Box::default()));
+            .or_insert_with(|| Box::leak(Box::new(OnceLock::new())));
 
         replay.get_or_init(|| {
             let rules = rule_file();
