@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::assert_fails;
 use crate::support::fixtures::incidents::{assert_mentions, replace};
+use crate::support::installers::keep_dependencies;
 use crate::support::{TestProject, write};
 
 const NAME: &str = "obs_grafana_dashboard";
@@ -13,6 +14,7 @@ const NAME: &str = "obs_grafana_dashboard";
 fn deep_grafana_panels_are_drawn_from_the_learners_files() {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=senior"]);
+    keep_dependencies(&project.workspace(), "grafana");
     let dir = project.workspace().join("exercises/13_observability");
     let file = dir.join(NAME).join("dashboard.json");
     let inspect = |args: &[&str]| project.stdout_of(&[&["inspect", NAME], args].concat());

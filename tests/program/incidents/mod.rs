@@ -1,6 +1,7 @@
 //! Tests production incidents and `backlings inspect`, using the example that `dev new` creates.
 
 mod evidence;
+#[cfg(target_os = "linux")]
 mod grafana;
 mod on_call;
 #[cfg(unix)]

@@ -8,7 +8,7 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use super::{address_after, call};
-use crate::support::installers::with_servers;
+use crate::support::installers::{keep_dependencies, with_servers};
 use crate::support::pty::{Terminal, eventually};
 use crate::support::{TestProject, assert_has, stderr, stdout, write};
 
@@ -18,6 +18,7 @@ const STAGE: &str = "parcels_paging";
 fn workspace_after(stage: &str) -> TestProject {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=senior"]);
+    keep_dependencies(&project.workspace(), &format!("paging-after-{stage}"));
     project.succeed(&["solution", stage, "--spoil", "--take", "--language=python"]);
 
     // The first build may take longer than a terminal waits.
