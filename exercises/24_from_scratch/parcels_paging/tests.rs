@@ -7,8 +7,8 @@ use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use parcels_monitoring::Outcome::{
-    Canceled, Created, Denied, Estimated, Found, Internal, Invalid, NoRoute, NotFound, RoutingDown,
-    RoutingSlow, Unknown,
+    Canceled, Created, Denied, Duplicate, Estimated, Found, Internal, Invalid, NoRoute, NotFound,
+    RoutingDown, RoutingSlow, Unknown,
 };
 use parcels_monitoring::{
     CALLS, Change, DURATION, Endpoint, INTERVAL, JOB, Outcome, RULE_FILE, Replica, Scenario,
@@ -17,8 +17,8 @@ use parcels_monitoring::{
 use parcels_tests::proto::Route;
 use parcels_tests::proto::ScanStatus::PickedUp;
 use parcels_tests::{
-    Code, Shared, System, check, create, estimate, eventually_within, fail, get, health, note,
-    scan, unique_id, wait,
+    Code, Shared, Signal, System, check, create, estimate, eventually_within, fail, get, health,
+    note, scan, unique_id, wait,
 };
 use prometheus_lab::{
     Alert, Alertmanager, Delivery, HOUR, MINUTE, Seconds, Speed, Stack, Timing, format_duration,
@@ -110,6 +110,7 @@ fn calls_are_counted_by_method_and_code() {
         NotFound,
         Created,
         Invalid,
+        Duplicate,
         Estimated,
         NoRoute,
         RoutingDown,
@@ -152,6 +153,18 @@ fn the_metrics_port_is_optional_and_on_the_same_host() {
 }
 
 #[test]
+fn the_metrics_server_does_not_prevent_a_clean_exit() {
+    let endpoint = Endpoint::reserve();
+    let system = System::with_env(endpoint.env());
+    endpoint.new_parcel(&system, &[CALLS]);
+    system.client.disconnect();
+
+    system.service.signal(Signal::Term);
+
+    system.service.expect_clean_exit();
+}
+
+#[test]
 fn a_denied_call_is_counted() {
     let endpoint = Endpoint::reserve();
     note("Mutual TLS is on, but Prometheus doesn't use it.");
@@ -183,16 +196,17 @@ fn a_health_check_is_not_counted() {
 
 #[test]
 fn the_histogram_has_the_same_calls_as_the_counter() {
-    let system = system();
+    let endpoint = Endpoint::reserve();
+    let system = endpoint.start_secure();
     let counts = [CALLS, DURATION_COUNT];
-    let parcel = METRICS.new_parcel(&system, &counts);
+    let parcel = endpoint.new_parcel(&system, &counts);
 
-    for outcome in [Found, Invalid, RoutingDown, Canceled] {
-        let before = METRICS.scrape();
+    for outcome in [Found, Invalid, RoutingDown, Denied, Canceled] {
+        let before = endpoint.scrape();
         system.client.send(health("")).ok();
-        METRICS.measure(&system, &parcel, outcome, &counts);
+        endpoint.measure(&system, &parcel, outcome, &counts);
 
-        let changes = Change::between(&before, &METRICS.scrape()).of(DURATION_COUNT);
+        let changes = Change::between(&before, &endpoint.scrape()).of(DURATION_COUNT);
         let is_right = matches!(changes.as_slice(), [(labels, 1.0)]
             if labels.get("grpc_method").is_some_and(|method| method == outcome.method()));
         check(
@@ -300,8 +314,9 @@ fn clients_cannot_create_series() {
                 .fails(Code::NotFound, "an unknown parcel");
 
             let mut request = create(&id);
-            request.destination = id;
+            request.destination = id.clone();
             client.send(request).ok();
+            client.send(scan(&id, PickedUp, &id)).ok();
         }
         endpoint.wait_for_growth(&before, BARRIER, CLIENTS, "CreateParcel must be counted")
     };
