@@ -52,6 +52,12 @@ impl Timing {
         repeat_interval: 4 * HOUR,
     };
 
+    /// Returns how often an unchanged group is really sent: at the first check after `repeat_interval`.
+    pub fn repeat_period(self) -> Seconds {
+        let checks = self.repeat_interval / self.group_interval.max(1) + 1;
+        checks * self.group_interval.max(1)
+    }
+
     fn of_child(self, route: &Value) -> Self {
         let setting = |key, inherited| time::setting(&route[key]).unwrap_or(inherited);
         Self {
@@ -152,6 +158,12 @@ impl AlertmanagerConfig {
             visit_routes(&mut copy["route"], &mut |route, _, timing| {
                 route["group_wait"] = time::shortened(timing.group_wait).into();
                 route["group_interval"] = time::shortened(timing.group_interval).into();
+            });
+        } else if speed == Speed::Scaled {
+            visit_routes(&mut copy["route"], &mut |route, _, timing| {
+                route["group_wait"] = time::scaled(timing.group_wait).into();
+                route["group_interval"] = time::scaled(timing.group_interval).into();
+                route["repeat_interval"] = time::scaled(timing.repeat_interval).into();
             });
         }
         copy

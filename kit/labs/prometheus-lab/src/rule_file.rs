@@ -42,8 +42,29 @@ impl RuleFile {
 
     /// Returns the names of the alerting rules.
     pub fn alert_names(&self) -> Vec<String> {
-        let rules = self.groups().flat_map(|group| yaml::list(&group["rules"]));
-        rules.flat_map(|rule| yaml::texts(&rule["alert"])).collect()
+        let names = self.rules().flat_map(|rule| yaml::texts(&rule["alert"]));
+        names.collect()
+    }
+
+    /// Returns the recording and alerting rules of all groups.
+    pub fn rules(&self) -> impl Iterator<Item = &Value> {
+        self.groups().flat_map(|group| yaml::list(&group["rules"]))
+    }
+
+    /// Returns whether the file has this word anywhere, such as a metric's name.
+    pub fn mentions(&self, word: &str) -> bool {
+        self.text.contains(word)
+    }
+
+    /// Cuts every range to a few seconds, so that a test can wait for an alert to resolve.
+    pub fn with_short_ranges(mut self) -> Self {
+        for group in items_mut(&mut self.document, "/groups") {
+            for rule in items_mut(group, "/rules") {
+                rule["expr"] = time::shorten_ranges(&yaml::text(&rule["expr"])).into();
+            }
+        }
+        self.text = self.document.to_string();
+        self
     }
 
     /// Returns the longest evaluation interval that a group sets for itself.
@@ -57,22 +78,24 @@ impl RuleFile {
         intervals.map(|own| own.unwrap_or(global)).collect()
     }
 
-    fn groups(&self) -> impl Iterator<Item = &Value> {
+    pub(crate) fn groups(&self) -> impl Iterator<Item = &Value> {
         yaml::list(&self.document["groups"]).into_iter()
     }
 
     /// Returns the file that Prometheus really loads.
     pub(crate) fn copy(&self, speed: Speed) -> String {
-        if speed == Speed::Real {
-            return self.text.clone();
-        }
+        let (duration, query): (fn(Seconds) -> String, fn(&str) -> String) = match speed {
+            Speed::Real => return self.text.clone(),
+            Speed::Fast => (time::shortened, time::shorten_query),
+            Speed::Scaled => (time::scaled, time::scale_query),
+        };
 
         let mut copy = self.document.clone();
         for group in items_mut(&mut copy, "/groups") {
-            time::shorten_settings(group, &["interval", "query_offset"]);
+            time::replace_settings(group, &["interval", "query_offset"], duration);
             for rule in items_mut(group, "/rules") {
-                time::shorten_settings(rule, &["for", "keep_firing_for"]);
-                rule["expr"] = time::shorten_query(&yaml::text(&rule["expr"])).into();
+                time::replace_settings(rule, &["for", "keep_firing_for"], duration);
+                rule["expr"] = query(&yaml::text(&rule["expr"])).into();
             }
         }
         copy.to_string()

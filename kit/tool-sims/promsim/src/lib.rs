@@ -1,10 +1,11 @@
 //! A Prometheus simulator: samples, PromQL queries, and recording and alerting rules.
 //!
-//! * [`Page`] parses the text exposition format.
+//! * [`Page`] parses the text exposition format, to which [`openmetrics`] converts its successor.
 //! * [`Store`] holds samples with millisecond timestamps, and [`Query`] evaluates PromQL against
 //!   it.
 //! * [`Rules`] parses a rule file and evaluates it step by step.
 //! * [`grafana`] turns a dashboard's panels into queries.
+//! * [`evidence`] writes the graphs that `backlings inspect` draws.
 //! * [`atomic`] lets a test interrupt code that updates a metric.
 //!
 //! ```
@@ -22,9 +23,11 @@
 pub mod atomic;
 mod cursor;
 mod error;
+pub mod evidence;
 mod exposition;
 pub mod grafana;
 mod labels;
+pub mod openmetrics;
 mod query;
 mod rules;
 mod store;
