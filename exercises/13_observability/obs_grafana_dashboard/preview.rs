@@ -63,6 +63,7 @@ fn files(store: &Store) -> Result<[(&'static str, String); 5], String> {
         "service": dashboard["title"].as_str().unwrap_or("Untitled"),
         "start": UNIX_START + FIRST_MINUTE * 60,
         "step_seconds": 60,
+        "points": LAST_MINUTE - FIRST_MINUTE + 1,
         "objectives": [],
         "changes": [change(20, "Instance c becomes degraded"), change(40, "Instance b restarts")],
         "panels": panels,

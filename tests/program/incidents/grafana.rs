@@ -1,5 +1,8 @@
 //! Draws the panels of `obs_grafana_dashboard` from the learner's own files.
 
+use std::fs;
+use std::path::Path;
+
 use serde_json::Value;
 
 use super::assert_fails;
@@ -27,9 +30,13 @@ fn deep_grafana_panels_are_drawn_from_the_learners_files() {
         values.last().unwrap().as_f64().unwrap()
     };
 
-    assert_mentions(&inspect(&[]), &["Traffic: The query is invalid"]);
+    let screen = inspect(&[]);
+    assert_mentions(&screen, &["to 14:59:00", "Traffic: The query is invalid"]);
 
-    project.succeed(&["solution", NAME, "--spoil", "--take"]);
+    let solution = Path::new(env!("CARGO_MANIFEST_DIR")).join("solutions/13_observability");
+    for name in ["dashboard.json", "datasource.yml"] {
+        fs::copy(solution.join(NAME).join(name), dir.join(NAME).join(name)).unwrap();
+    }
     let screen = inspect(&[]);
     assert_mentions(&screen, &["Budget", "instance=~'(a|b|c)'}[240s]"]);
     assert!(!screen.contains("No data"), "{screen}");

@@ -22,6 +22,9 @@ pub struct Dashboard {
     /// The time of the first point, in Unix seconds. All other times are seconds after it.
     pub start: i64,
     pub step_seconds: f64,
+    /// The length of the time axis, in case no panel has data.
+    #[serde(default, skip_serializing)]
+    points: usize,
     /// A dashboard that only has graphs has no alert.
     pub alert: Option<Alert>,
     pub objectives: Vec<Objective>,
@@ -171,7 +174,8 @@ impl Dashboard {
     pub fn points(&self) -> usize {
         let panels = self.panels.iter().chain(self.query_panel());
         let series = panels.flat_map(|panel| &panel.series);
-        series.map(|it| it.values.len()).fold(2, usize::max)
+        let lengths = series.map(|it| it.values.len());
+        lengths.fold(self.points.max(2), usize::max)
     }
 
     /// Returns the seconds between the first point and the last.

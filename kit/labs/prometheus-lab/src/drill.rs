@@ -13,6 +13,10 @@ use crate::{AlertmanagerConfig, RuleFile, Stack};
 pub struct Drill {
     stack: Stack,
     job: String,
+    /// The rules, until the first scrapes. Any sooner, they would report a service without replicas.
+    unloaded_rules: Option<RuleFile>,
+    /// Whether each outage was last said to be active.
+    outages: BTreeMap<&'static str, bool>,
     logs: [LogTail; 2],
     /// The last thing that was said about the targets.
     health: String,
@@ -31,7 +35,8 @@ impl Drill {
         routing: &AlertmanagerConfig,
         outages: &[&'static str],
     ) -> Self {
-        let stack = Stack::monitor(job, replicas, interval, rules, routing, Speed::Scaled);
+        let no_rules = RuleFile::default();
+        let stack = Stack::monitor(job, replicas, interval, &no_rules, routing, Speed::Scaled);
         let network = &stack.prometheus.network;
         network.print_notifications_with(pager());
         network.offer_outages(outages);
@@ -43,6 +48,8 @@ impl Drill {
             ],
             stack,
             job: job.into(),
+            unloaded_rules: Some(rules.clone()),
+            outages: outages.iter().map(|name| (*name, false)).collect(),
             health: String::new(),
             alerts: BTreeMap::new(),
         }
@@ -82,13 +89,31 @@ impl Drill {
         self.logs[0].print_new_problems(&self.stack.prometheus.server);
         self.logs[1].print_new_problems(&self.stack.alertmanager.server);
 
+        self.print_outage_changes();
         if let Some(health) = self.describe_health()
             && health != self.health
         {
             println!("prometheus | {health}");
             self.health = health;
+
+            if let Some(rules) = self.unloaded_rules.take()
+                && let Err(error) = self.stack.prometheus.load_rules(&rules, Speed::Scaled)
+            {
+                println!("Your rules can't be loaded. Fix this and save:\n{error}");
+            }
         }
         self.print_alert_changes();
+    }
+
+    fn print_outage_changes(&mut self) {
+        for (name, was_active) in &mut self.outages {
+            let is_active = self.stack.prometheus.network.has_outage(name);
+            if is_active != *was_active {
+                let verb = if is_active { "started" } else { "ended" };
+                println!("controls   | The outage `{name}` has {verb}.");
+                *was_active = is_active;
+            }
+        }
     }
 
     /// Returns `None` until every target has been scraped.

@@ -70,6 +70,14 @@ impl Prometheus {
         }
     }
 
+    /// Replaces the rules of the running server.
+    pub(crate) fn load_rules(&self, rules: &RuleFile, speed: Speed) -> Result<(), String> {
+        let config = self.config.copy(&self.network, speed);
+        let files = [(rule_file::FILE, &*rules.copy(speed))];
+        self.server.replace(&config, &files);
+        self.server.reload_with_signal()
+    }
+
     /// Waits until every target has been scraped, and returns them in order of their URLs.
     pub fn targets(&self) -> Vec<Target> {
         for job in self.config.jobs_with_targets() {

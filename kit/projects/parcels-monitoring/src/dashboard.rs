@@ -15,6 +15,7 @@ use promsim::{Labels, NAME, Page, Rules, Store};
 use serde_json::{Value, json};
 use subprocess::poll_silently;
 
+use crate::endpoint::is_cumulative;
 use crate::files::read;
 use crate::traffic::Traffic;
 use crate::{CALLS, DURATION, Endpoint, INTERVAL, JOB, Outcome, RULE_FILE};
@@ -25,6 +26,9 @@ const ALERT: &str = "ParcelsHighErrorRate";
 const LENGTH: Seconds = 40 * MINUTE;
 const CLIENT_MISTAKES: Range<Seconds> = 3 * MINUTE..8 * MINUTE;
 const ROUTING_OUTAGE: Range<Seconds> = 14 * MINUTE..29 * MINUTE;
+
+/// How many calls each real one stands for, so that the traffic is as heavy as in the tests.
+const WEIGHT: f64 = 30.0;
 
 /// How long after gRPC's port the one for metrics may open.
 const METRICS_PORT_WAIT: Duration = Duration::from_secs(3);
@@ -76,7 +80,9 @@ fn run_service() -> Run {
         last_scrape = endpoint.scrape();
         let up = (promsim::labels("up"), 1.0);
         for (labels, value) in last_scrape.samples.iter().chain([&up]) {
-            store.append(&with_target(labels), time * 1000, *value);
+            let is_count = is_cumulative(&last_scrape, labels);
+            let weight = if is_count { WEIGHT } else { 1.0 };
+            store.append(&with_target(labels), time * 1000, value * weight);
         }
     }
 
@@ -130,6 +136,7 @@ fn write(mut run: Run) {
         "service": JOB,
         "start": (now / MINUTE * MINUTE).saturating_sub(LENGTH),
         "step_seconds": INTERVAL,
+        "points": scrape_times().count(),
         "alert": alert.unwrap_or_default(),
         "objectives": [],
         "changes": [
