@@ -13,7 +13,7 @@ use crate::support::{TestProject, write};
 const NAME: &str = "obs_grafana_dashboard";
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_grafana_panels_are_drawn_from_the_learners_files() {
     let project = TestProject::course(&[]);
     project.succeed(&["init", "workspace", "--no-git", "--roadmap=senior"]);

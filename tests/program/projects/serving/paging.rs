@@ -72,7 +72,7 @@ fn assert_ends_everything(project: &TestProject, mut terminal: Terminal, signal:
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_paging_drill_pages_for_an_outage_and_resolves() {
     let project = workspace_after(STAGE);
     let dashboard = inspect(&project);
@@ -100,7 +100,7 @@ fn deep_paging_drill_pages_for_an_outage_and_resolves() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_paging_drill_runs_before_the_stage_is_done() {
     let project = workspace_after("parcels_tracing");
     let output = with_servers(&project, &["inspect", STAGE]).output();

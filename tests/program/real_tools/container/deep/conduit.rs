@@ -223,31 +223,31 @@ fn passes_both_stages(language: &str) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_run_python_in_docker() {
     runs_the_python_reference(Engine::Docker);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_run_python_in_podman() {
     runs_the_python_reference(Engine::Podman);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_deploy_python_from_docker() {
     deploys_the_python_reference(Engine::Docker);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_deploy_python_from_podman() {
     deploys_the_python_reference(Engine::Podman);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_explain_the_mistakes_in_a_manifest() {
     let learner = Learner::new("python", Engine::Docker);
     learner.create_cluster();
@@ -258,13 +258,13 @@ fn deep_containers_explain_the_mistakes_in_a_manifest() {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_build_the_go_reference() {
     passes_both_stages("go");
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_build_the_rust_reference() {
     passes_both_stages("rust");
 }

@@ -48,13 +48,13 @@ fn checks_a_shutdown_and_cleans_up(engine: Engine) {
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_shut_down_in_docker() {
     checks_a_shutdown_and_cleans_up(Engine::Docker);
 }
 
 #[test]
-#[ignore = "deep tier"]
+#[ignore = "needs outside tools"]
 fn deep_containers_shut_down_in_podman() {
     checks_a_shutdown_and_cleans_up(Engine::Podman);
 }
