@@ -8,8 +8,8 @@ use crate::EnvironmentError;
 use crate::external::inventory;
 use crate::external::tool::{Program, Tool, Version, tool};
 
-/// The name of the product that either engine provides.
-pub const ENGINE: &str = "Docker or Podman";
+/// The name under which either engine is reported, also in the JSON of `doctor`.
+pub const ENGINE: &str = "docker or podman";
 
 const INSTALL_ENGINE: &str =
     "Install one with `apt install podman`, or install Docker Desktop on macOS.";
