@@ -13,6 +13,9 @@ scripts=$(realpath "$(dirname "$0")")
 cache=$(realpath -m "$scripts/../../../target/containers")
 dir=$(realpath -m "$1")
 
+# These would lead a client away from the sandbox's own engine and cluster.
+unset CONTAINER_HOST DOCKER_CONFIG DOCKER_CONTEXT DOCKER_HOST KUBECONFIG
+
 # shellcheck source=tools/setup/containers/common.sh
 source "$scripts/common.sh"
 
@@ -66,7 +69,6 @@ run() {
     fi
 
     export CARGO_HOME=${CARGO_HOME:-$HOME/.cargo} RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup} HOME=$dir/home
-    unset CONTAINER_HOST DOCKER_CONFIG DOCKER_CONTEXT DOCKER_HOST KUBECONFIG
     join_cgroups
     exec nsenter --all --target "$init" --wdns="$PWD" "$@"
 }
