@@ -44,6 +44,10 @@ join_cgroups() {
     done <"$dir/cgroups"
 }
 
+remove_cgroup() {
+    [ ! -d "$1" ] || find "$1" -depth -type d -delete
+}
+
 start() {
     if [ "$EUID" != 0 ] || [ ! -d /sys/fs/cgroup/memory ]; then
         echo "The sandbox needs root, and a machine with cgroup v1." >&2
@@ -78,7 +82,8 @@ stop() {
     if [ -e "$dir/cgroups" ]; then
         local cgroup
         while read -r cgroup; do
-            [ ! -d "$cgroup" ] || find "$cgroup" -depth -type d -delete
+            # A process stays in its cgroup for a moment after it has closed its files.
+            await remove_cgroup "$cgroup"
         done <"$dir/cgroups"
         rm "$dir/cgroups"
     fi
