@@ -13,6 +13,9 @@ scripts=$(realpath "$(dirname "$0")")
 cache=$(realpath -m "$scripts/../../../target/containers")
 dir=$(realpath -m "$1")
 
+# These would lead a client away from the sandbox's own engine and cluster.
+unset CONTAINER_HOST DOCKER_CONFIG DOCKER_CONTEXT DOCKER_HOST KUBECONFIG
+
 # shellcheck source=tools/setup/containers/common.sh
 source "$scripts/common.sh"
 
@@ -41,6 +44,10 @@ join_cgroups() {
     done <"$dir/cgroups"
 }
 
+remove_cgroup() {
+    [ ! -d "$1" ] || find "$1" -depth -type d -delete
+}
+
 start() {
     if [ "$EUID" != 0 ] || [ ! -d /sys/fs/cgroup/memory ]; then
         echo "The sandbox needs root, and a machine with cgroup v1." >&2
@@ -66,7 +73,6 @@ run() {
     fi
 
     export CARGO_HOME=${CARGO_HOME:-$HOME/.cargo} RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup} HOME=$dir/home
-    unset CONTAINER_HOST DOCKER_CONFIG DOCKER_CONTEXT DOCKER_HOST KUBECONFIG
     join_cgroups
     exec nsenter --all --target "$init" --wdns="$PWD" "$@"
 }
@@ -76,7 +82,8 @@ stop() {
     if [ -e "$dir/cgroups" ]; then
         local cgroup
         while read -r cgroup; do
-            [ ! -d "$cgroup" ] || find "$cgroup" -depth -type d -delete
+            # A process stays in its cgroup for a moment after it has closed its files.
+            await remove_cgroup "$cgroup"
         done <"$dir/cgroups"
         rm "$dir/cgroups"
     fi
