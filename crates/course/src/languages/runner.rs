@@ -16,9 +16,9 @@
 //! - `judge::sources::formatting` recognizes a stub that has only been reformatted.
 //! - `src/doctor` needs a test of the toolchain.
 //!
-//! Finally, `Language::coverage` declares whether the language has every coding problem, and
-//! whether it has the system design exercises. If it doesn't declare every problem,
-//! `study::problem_language` finds the ones that it has in the course.
+//! Finally, `Language::can_be_base` declares whether learners can fall back on the language for the
+//! coding exercises that their first one lacks, and `Language::has_design_exercises` whether it has the
+//! system design exercises.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
