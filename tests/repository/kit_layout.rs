@@ -15,7 +15,7 @@ const FOLDERS: [(&str, &[&str]); 6] = [
     ("labs", &["testing", "tool-sims", "services"]),
     (
         "projects",
-        &["testing", "tool-sims", "simulation", "services"],
+        &["testing", "tool-sims", "simulation", "services", "labs"],
     ),
 ];
 

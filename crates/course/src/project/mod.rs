@@ -9,6 +9,7 @@
 //! file, because no other reference includes it.
 
 pub mod config;
+mod container_stage;
 pub mod export;
 pub mod history;
 mod map;
