@@ -30,8 +30,12 @@ pub fn partial_outage() -> &'static Replay {
 
 pub fn brief_outage() -> &'static Replay {
     let scenario = Scenario::new("the routing service is down for 30 seconds");
-    let replica = Replica::with(100, 20, RoutingDown);
-    scenario.all(INTERVAL, replica).replay()
+    // `rate` can't see a series' first sample, so an earlier failure has to create the series.
+    scenario
+        .all(INTERVAL, Replica::with(100, 1, RoutingDown))
+        .all(10 * MINUTE, Replica::healthy())
+        .all(INTERVAL, Replica::with(100, 20, RoutingDown))
+        .replay()
 }
 
 pub fn failures_within_the_slo() -> &'static Replay {
