@@ -416,7 +416,7 @@ mod tests {
 
             pending.retain(|it| it.project() == Some("parcels"));
             let stages = Vec::from_iter(pending.iter().map(|it| &it.name));
-            let expected = course.all_stages("parcels").into_iter().map(|it| &it.name);
+            let expected = course.stages("parcels").into_iter().map(|it| &it.name);
             assert_eq!(stages, Vec::from_iter(expected), "{language}");
         }
     }

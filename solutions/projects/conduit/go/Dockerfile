@@ -1,8 +1,6 @@
 # The first stage has the Go compiler. Only the finished program is copied out of it.
 FROM golang:1.26-bookworm AS build
 WORKDIR /app
-# The standard library comes as source code, so its larger packages are compiled in a cached layer.
-RUN go build database/sql encoding/json log/slog net/http
 # The modules get a layer that stays cached until go.mod or go.sum changes.
 COPY go.* ./
 RUN go mod download
