@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use http_tests::project_dir;
+use blackbox::project_dir;
 
 pub fn has(path: &str) -> bool {
     project_dir().join(path).exists()

@@ -1,9 +1,9 @@
-//! Adds parameters and SQLSTATEs to the PostgreSQL client of `http-tests`.
+//! Adds parameters and SQLSTATEs to the PostgreSQL client of `blackbox`.
 
 use std::io;
 
-use http_tests::wire::postgres::row;
-use http_tests::{Rows, Session};
+use blackbox::wire::postgres::row;
+use blackbox::{Rows, Session};
 
 pub(crate) const URL_VARIABLE: &str = "BACKLINGS_POSTGRES_URL";
 const MAX_ROWS: usize = 20_000;

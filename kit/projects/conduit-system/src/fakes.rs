@@ -1,7 +1,7 @@
 //! The fake moderation and notification services.
 
-use fault_injection::fake::{Call, Fake, Reply};
-use http_tests::json;
+use blackbox::json;
+use testbed::fake::{Call, Fake, Reply};
 
 /// Returns the moderation service's verdict.
 pub fn verdict(is_allowed: bool) -> Reply {

@@ -3,8 +3,8 @@
 use std::time::Duration;
 use std::{env, fs, thread};
 
-use fault_injection::balancer::Balancer;
-use http_tests::{Database, ServerUrl};
+use blackbox::{Database, ServerUrl};
+use testbed::balancer::Balancer;
 
 use crate::{Controls, Supervised, Traffic, default_worker, print_log, replica};
 

@@ -1,6 +1,6 @@
 //! The rows of the provider's books.
 
-use http_tests::{Value, json};
+use blackbox::{Value, json};
 
 use super::webhook::Webhook;
 

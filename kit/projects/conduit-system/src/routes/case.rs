@@ -1,6 +1,6 @@
 //! A request, and what it should return and change.
 
-use http_tests::{Request, Response, Value};
+use blackbox::{Request, Response, Value};
 
 /// A request, and the status that it gets when nothing goes wrong.
 pub struct Case<'a> {
