@@ -190,7 +190,7 @@ class SharedCode(unittest.TestCase):
         plan = choose(["kit/tool-sims/promsim/src/lib.rs"])
         samples = [it for it in plan.exercises if str(it) not in fixed(Language.RUST)]
         groups = [dict(it.exercise.groups)[it.language] for it in samples + plan.references]
-        self.assertCountEqual(groups, ["observe", "incidents", "monitoring"])
+        self.assertCountEqual(groups, ["observe", "incidents", "monitoring", "parcels_paging"])
 
     def test_a_groups_sample_imports_the_changed_crate(self):
         exercises = choose(["kit/testing/shapes/src/lib.rs"]).exercises
