@@ -75,7 +75,7 @@ fn chat_and_conduit_are_finished_with_the_stages_of_release_0_12() {
 
     assert_has(
         &project.succeed(&["list", "project=chat,conduit"]),
-        "steps done. Not counted: 4 optional stages.",
+        "steps done. Not counted: 6 optional stages.",
     );
     let text = project.succeed(&["progress", "--format=json"]);
     // No line of the readiness checklist asks for them.
