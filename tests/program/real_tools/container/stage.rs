@@ -188,7 +188,7 @@ fn no_other_command_builds_the_image() {
         (&["solution", "boxed", "--spoil"], "backlings solution one"),
         (&["run", "boxed", "--test", "builds"], "without `--test`"),
         (&["show", "boxed"], "the image builds"),
-        (&["hint", "boxed"], "Hint"),
+        (&["hint", "boxed"], "hint 1 of 2"),
     ] {
         let output = command(&project, args).output().unwrap();
         assert_has(&(stdout(&output) + &stderr(&output)), text);
