@@ -1,11 +1,11 @@
 use std::time::SystemTime;
 
-use blackbox::{Launch, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, earlier_tags,
     expect_current_time, expect_never_updated, expect_new_tags, expect_tags, new_article,
     next_millisecond, register, timestamp, user_update, with, without,
 };
+use http_tests::{Launch, Response, Service, Value, json};
 
 fn read(service: &Service, slug: &str) -> Response {
     service

@@ -1,11 +1,11 @@
 use std::time::SystemTime;
 
-use blackbox::{Launch, Request, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, earlier_tags,
     expect_current_time, expect_never_updated, expect_new_tags, expect_tags, next_millisecond,
     register, register_with, timestamp, unique_user, user_update, with,
 };
+use http_tests::{Launch, Request, Response, Service, Value, json};
 
 /// Adds Alice, Bob and an article by Alice, and returns the article's slug too.
 fn set_up(service: Service) -> (Service, User, User, String) {

@@ -5,11 +5,11 @@ use std::sync::mpsc::{self, Receiver};
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Duration;
 
-use blackbox::{json, poll};
 use conduit_system::InFlight;
 use conduit_system::routes::Case;
-use testbed::hold::{Hold, nth};
-use testbed::redis;
+use fault_injection::hold::{Hold, nth};
+use fault_injection::redis;
+use http_tests::{json, poll};
 
 use crate::site::{Site, expect_fresh, print_list, redis_url};
 

@@ -1,9 +1,9 @@
 //! Replicas that reach PostgreSQL and Redis through proxies.
 
-use blackbox::{Database, Launch, Request, Response, Service, Value, json};
 use conduit_api::{Authenticate, User, create_article, register, user_update};
 use conduit_system::article_path;
-use testbed::{postgres, redis};
+use fault_injection::{postgres, redis};
+use http_tests::{Database, Launch, Request, Response, Service, Value, json};
 
 pub const NOT_CACHED: &str = "a repeated anonymous GET /api/articles/SLUG still runs SQL";
 

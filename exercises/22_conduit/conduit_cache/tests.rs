@@ -4,7 +4,6 @@ mod site;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Launch, Request, json, poll};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, create_comment, new_article,
     register, user_update,
@@ -12,9 +11,10 @@ use conduit_api::{
 use conduit_system::races::Races;
 use conduit_system::routes::{Samples, Write};
 use conduit_system::{article_path, edit, expect_status_despite};
+use fault_injection::hold::nth;
+use fault_injection::redis::{self, Fault};
+use http_tests::{Launch, Request, json, poll};
 use site::{NOT_CACHED, Replica, Site, expect_fresh, print_list, redis_url};
-use testbed::hold::nth;
-use testbed::redis::{self, Fault};
 
 #[test]
 fn an_invalid_ttl_or_timeout_is_a_configuration_error() {

@@ -136,7 +136,8 @@ pub fn has_built_in_cache(command: &Command) -> bool {
 
 /// Without a `cache` input, setup-node caches if `package.json` names npm as the package manager.
 fn caches_npm_by_default(command: &Command) -> bool {
-    let text = fs::read_to_string(blackbox::project_dir().join("package.json")).unwrap_or_default();
+    let text =
+        fs::read_to_string(http_tests::project_dir().join("package.json")).unwrap_or_default();
     let package: Value =
         serde_json::from_str(text.trim_start_matches('\u{feff}')).unwrap_or_default();
     let managers = [

@@ -48,7 +48,7 @@ pub fn mentions(text: &str) -> bool {
 }
 
 fn read() -> Value {
-    let text = match fs::read_to_string(blackbox::project_dir().join(PATH)) {
+    let text = match fs::read_to_string(http_tests::project_dir().join(PATH)) {
         Ok(text) => text,
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
             panic!("expected the file {PATH} in the project's directory")

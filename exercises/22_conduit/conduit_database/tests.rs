@@ -1,11 +1,11 @@
 use std::fs;
 use std::path::Path;
 
-use blackbox::{Database, Launch, Request, Service, Signal, TempDir, Value, json};
 use conduit_api::{
     ExpectError, User, current_user, login, register, register_with, registration, user_fields,
     user_update, with,
 };
+use http_tests::{Database, Launch, Request, Service, Signal, TempDir, Value, json};
 
 /// Returns whether `path` or any file below it starts with SQLite's header.
 fn has_sqlite_file(path: &Path) -> bool {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use blackbox::{Database, Value, json};
 use dockersim::Image;
+use http_tests::{Database, Value, json};
 use k8s_openapi::ByteString;
 use serde::Deserialize;
 

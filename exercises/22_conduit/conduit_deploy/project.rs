@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use blackbox::project_dir;
+use http_tests::project_dir;
 
 pub fn has(path: &str) -> bool {
     project_dir().join(path).exists()

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use blackbox::{Value, project_dir};
 use dockersim::{Container, Context};
+use http_tests::{Value, project_dir};
 
 use crate::kubernetes::Manifest;
 use crate::validation::{items, text};

@@ -8,9 +8,9 @@ mod validation;
 
 use std::time::Duration;
 
-use blackbox::{Database, Launch, Service, Signal, Value, poll};
 use build_context::{is_excluded, matches};
 use conduit_api::{registration, user_fields};
+use http_tests::{Database, Launch, Service, Signal, Value, poll};
 use kubernetes::{Manifest, is_tcp, strings};
 use validation::{items, text};
 

@@ -1,7 +1,7 @@
 //! Parses and validates the manifest, as kubectl and the API server would.
 
-use blackbox::{Value, json};
 use clustersim::Manifests;
+use http_tests::{Value, json};
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use serde::Deserialize;

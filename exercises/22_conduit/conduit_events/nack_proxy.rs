@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
-use blackbox::ServerUrl;
+use http_tests::ServerUrl;
 
 const METHOD_FRAME: u8 = 1;
 

@@ -3,8 +3,6 @@ mod nack_proxy;
 use std::thread;
 use std::time::Duration;
 
-use amqpbed::{Event, Step};
-use blackbox::{Database, Launch, PATIENCE, Response, Service, Signal, Value, json, poll};
 use conduit_api::{
     Authenticate, ExpectError, article_fields, create_article, create_comment, new_article,
     register, user_update, with,
@@ -23,8 +21,10 @@ use conduit_payments::timing::{HEAD_START, NEVER, QUIET, eventually};
 use conduit_payments::tipping_site::Site;
 use conduit_payments::tips_api::{get_tip, new_tip};
 use conduit_system::InFlight;
+use fault_injection::{postgres, tcp};
+use http_tests::{Database, Launch, PATIENCE, Response, Service, Signal, Value, json, poll};
 use nack_proxy::NackProxy;
-use testbed::{postgres, tcp};
+use rabbitmq_tests::{Event, Step};
 
 /// How long to wait for a step that a sound design may leave out. For example, a publisher that uses
 /// AMQP transactions gets no confirms.

@@ -1,10 +1,10 @@
 mod migrations;
 
-use blackbox::{Database, Request, Response, Service, json, project_dir};
 use conduit_api::{
     Authenticate, ExpectError, UnreadableArticle, User, create_article, next_millisecond, register,
     user_update,
 };
+use http_tests::{Database, Request, Response, Service, json, project_dir};
 
 fn set_up(service: Service) -> (Service, [User; 3]) {
     let users = ["alice", "bob", "carol"].map(|name| register(&service, name));

@@ -1,8 +1,8 @@
-use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, next_millisecond, register,
     register_with, user_fields, user_update, with,
 };
+use http_tests::{Request, Response, Service, Value, json};
 
 fn set_up(service: Service) -> (Service, [User; 3]) {
     let users = ["alice", "bob", "carol"].map(|name| register(&service, name));

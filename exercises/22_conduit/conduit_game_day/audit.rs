@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use blackbox::{Service, Value};
 use conduit_api::Authenticate;
 use conduit_payments::events::DEAD_LETTERS;
 use conduit_payments::payments_api::{Entry, put_payout};
 use conduit_payments::provider::{self, Kind, Transaction};
 use conduit_payments::timing::eventually;
+use http_tests::{Service, Value};
 
 use crate::clients::{Clients, Outcome, Status, name_of};
 use crate::faults::POISON;

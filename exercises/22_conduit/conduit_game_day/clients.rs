@@ -5,10 +5,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{PATIENCE, Request, Service, Value, concurrently, json, lock};
 use conduit_api::{Authenticate, User, create_article, register};
 use conduit_payments::payments_api::{internal, put_payout};
 use conduit_payments::tips_api::{get_tip, new_tip};
+use http_tests::{PATIENCE, Request, Service, Value, concurrently, json, lock};
 
 use crate::cluster::Cluster;
 use crate::history::Violation;

@@ -2,15 +2,15 @@
 
 use std::sync::{Arc, Mutex};
 
-use amqpbed::Broker;
-use blackbox::{Database, Launch, Service, concurrently, lock};
 use conduit_payments::payments_api::SERVICE_TOKEN;
 use conduit_payments::processes::{impatient_payments, with_broker};
 use conduit_payments::provider::{Fault, Operation, Provider};
 use conduit_payments::standby::Standby;
-use testbed::balancer::Balancer;
-use testbed::fake::Fake;
-use testbed::{postgres, tcp};
+use fault_injection::balancer::Balancer;
+use fault_injection::fake::Fake;
+use fault_injection::{postgres, tcp};
+use http_tests::{Database, Launch, Service, concurrently, lock};
+use rabbitmq_tests::Broker;
 
 use crate::history::History;
 use crate::plan::Plan;

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use amqpbed::{Event, Stall, Step};
-use blackbox::{Signal, lock, poll};
 use conduit_payments::events::{EXCHANGE, is_step};
+use fault_injection::hold::Hold;
+use fault_injection::{redis, tcp};
+use http_tests::{Signal, lock, poll};
+use rabbitmq_tests::{Event, Stall, Step};
 use seeded::Rng;
-use testbed::hold::Hold;
-use testbed::{redis, tcp};
 
 use crate::clients::Clients;
 use crate::cluster::Cluster;

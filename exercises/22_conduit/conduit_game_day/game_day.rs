@@ -5,9 +5,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Duration;
 
-use amqpbed::Step;
-use blackbox::Service;
 use conduit_payments::provider::{self, Kind, Webhook};
+use http_tests::Service;
+use rabbitmq_tests::Step;
 use seeded::Rng;
 
 use crate::audit;

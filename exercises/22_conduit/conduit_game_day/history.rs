@@ -1,11 +1,11 @@
 //! Records a game day, and tells the story of the one tip or payout that went wrong.
 //!
-//! A `testbed` timeline would show every fault, and leave no room for the tip's own events.
+//! A `fault-injection` timeline would show every fault, and leave no room for the tip's own events.
 
 use std::sync::Mutex;
 use std::time::Instant;
 
-use blackbox::lock;
+use http_tests::lock;
 
 /// A longer timeline loses its middle.
 const MAX_ROWS: usize = 24;

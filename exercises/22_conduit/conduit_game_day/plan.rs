@@ -1,7 +1,7 @@
 //! Turns a seed into a game day: the order of the faults, and what the users do during each one.
 
-use amqpbed::Step;
 use conduit_payments::provider::{self, Operation};
+use rabbitmq_tests::Step;
 use seeded::Rng;
 
 pub const READERS: [&str; 3] = ["rita", "rosa", "ravi"];

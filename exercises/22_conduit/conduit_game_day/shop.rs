@@ -1,7 +1,5 @@
 //! Makes payments, and edits the provider's books behind the service's back.
 
-use amqpbed::Broker;
-use blackbox::{Database, Launch, Service, json};
 use conduit_payments::events::{EXCHANGE, PAYMENTS_QUEUE, REFUND};
 use conduit_payments::payments_api::{
     balance, entries, payment_fields, payment_status, put_payment,
@@ -9,6 +7,8 @@ use conduit_payments::payments_api::{
 use conduit_payments::payments_harness::Harness;
 use conduit_payments::provider::{Kind, Provider, Status, Transaction};
 use conduit_payments::timing::eventually;
+use http_tests::{Database, Launch, Service, json};
+use rabbitmq_tests::Broker;
 
 /// The payments service alone, with a provider whose webhooks are only sent on request.
 pub struct Shop {

@@ -10,8 +10,6 @@ mod shop;
 use std::panic::resume_unwind;
 use std::thread;
 
-use amqpbed::Broker;
-use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::ExpectError;
 use conduit_payments::blocked_writes::{block_writes, race};
 use conduit_payments::payments_api::{Entry, entries, internal, put_payout};
@@ -21,7 +19,9 @@ use conduit_payments::provider::{Fault, Kind, Operation, Status};
 use conduit_payments::serve::{Layout, serve_with_broker};
 use conduit_payments::statement_sweep::{Sent, sweep, sweep_repeats};
 use conduit_payments::timing::eventually;
-use testbed::fake::{Fake, Reply};
+use fault_injection::fake::{Fake, Reply};
+use http_tests::{Request, Response, Service, Value, json};
+use rabbitmq_tests::Broker;
 
 use crate::shop::Shop;
 
@@ -349,9 +349,10 @@ fn concurrent_reconciliations_and_webhooks_reverse_a_payment_once() {
         .iter()
         .any(|it| !(200..300).contains(&it.status()))
     {
-        println!(
-            "Statuses: {:?}",
-            responses.iter().map(Response::status).collect::<Vec<_>>()
+        let statuses: Vec<_> = responses.iter().map(Response::status).collect();
+        print!(
+            "{}",
+            http_tests::section("Statuses:", &[format!("{statuses:?}")])
         );
         other.fail("expected two reconciliations and a webhook to succeed at the same time");
     }

@@ -3,8 +3,8 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, PATIENCE, Service, Signal, poll, section};
-use testbed::fake::{Call, Fake, Reply};
+use fault_injection::fake::{Call, Fake, Reply};
+use http_tests::{Database, Launch, PATIENCE, Service, Signal, poll, section};
 
 pub const URL: &str = "REGISTRY_URL";
 pub const HEARTBEAT: &str = "REGISTRY_HEARTBEAT_MS";

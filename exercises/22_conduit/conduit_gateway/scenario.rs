@@ -7,13 +7,13 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{
+use conduit_api::{article_fields, register};
+use conduit_system::gateway::{Gateway, Settings, StartFailure, describe};
+use fault_injection::client;
+use http_tests::{
     Companion, Database, Launch, PATIENCE, Port, Service, Signal, json, lock, log_section, poll,
     section,
 };
-use conduit_api::{article_fields, register};
-use conduit_system::gateway::{Gateway, Settings, StartFailure, describe};
-use testbed::client;
 
 use crate::registry::{patient, terminate};
 

@@ -6,19 +6,19 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{
-    Database, PATIENCE, Port, STARTUP_LIMIT, Service, advise, is_linux, json, poll, section,
-};
 use conduit_api::has_stopped_accepting;
 use conduit_system::is_starting;
+use fault_injection::balancer::Balancer;
+use fault_injection::fake::Reply;
+use fault_injection::tcp::Proxy;
+use http_tests::{
+    Database, PATIENCE, Port, STARTUP_LIMIT, Service, advise, is_linux, json, poll, section,
+};
 use registry::{
     DELAY, GRACE, HEARTBEAT, NEVER, QUIET, Registry, SERVICE_PATH, TIMEOUT, URL, is_delete, is_put,
     patient, terminate,
 };
 use scenario::Scenario;
-use testbed::balancer::Balancer;
-use testbed::fake::Reply;
-use testbed::tcp::Proxy;
 
 #[track_caller]
 fn expect_serving(service: &Service, about: &str) {

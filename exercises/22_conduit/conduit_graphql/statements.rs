@@ -1,7 +1,7 @@
 //! Finds out which SQL statements a request runs.
 
-use blackbox::{Database, Launch, Request, Response, Service, Value};
-use testbed::postgres::Proxy;
+use fault_injection::postgres::Proxy;
+use http_tests::{Database, Launch, Request, Response, Service, Value};
 
 /// A service that logs its statements or, on PostgreSQL, sends them through a proxy.
 pub struct Traced {

@@ -1,7 +1,7 @@
 mod statements;
 
-use blackbox::{Database, Launch, Request, Response, Service, Value, json};
 use conduit_api::{Authenticate, User, create_article, create_comment, register, user_update};
+use http_tests::{Database, Launch, Request, Response, Service, Value, json};
 use statements::{Traced, logged};
 
 const MANY: usize = 20;

@@ -3,8 +3,8 @@ use std::net::{IpAddr, Ipv4Addr, TcpStream};
 use std::sync::Mutex;
 use std::time::Duration;
 
-use blackbox::{Launch, PATIENCE, Request, Service, is_linux, lock, poll};
 use conduit_api::{EnvDefault, ExpectError};
+use http_tests::{Launch, PATIENCE, Request, Service, is_linux, lock, poll};
 
 #[track_caller]
 fn expect_healthy(request: Request<'_>) {

@@ -1,11 +1,11 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use blackbox::{Database, Launch, Request, Response, Service, concurrently};
 use conduit_api::{
     Authenticate, User, article_fields, create_comment, login, new_article, register,
 };
-use testbed::postgres::{LOG_PLANS, Plan, Proxy, SIMULATE_LARGE_TABLES};
+use fault_injection::postgres::{LOG_PLANS, Plan, Proxy, SIMULATE_LARGE_TABLES};
+use http_tests::{Database, Launch, Request, Response, Service, concurrently};
 
 const STRANGERS: usize = 30;
 const EXTRA_ROWS: usize = 15;

@@ -6,11 +6,11 @@ use std::sync::Mutex;
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Duration;
 
-use blackbox::{Database, PATIENCE, Response, Service, lock, poll};
 use conduit_payments::payments_api::{Entry, balance, entries, put_payout};
 use conduit_payments::payments_harness::Harness;
 use conduit_payments::processes::impatient_payments;
 use conduit_payments::timing::eventually;
+use http_tests::{Database, PATIENCE, Response, Service, lock, poll};
 
 use crate::schemas;
 use crate::schemas::{Breakpoint, Schema};

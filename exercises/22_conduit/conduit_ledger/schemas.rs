@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use blackbox::{Database, PATIENCE, Session, poll};
 use conduit_payments::blocked_writes::lock_tables;
+use http_tests::{Database, PATIENCE, Session, poll};
 
 /// A [`Breakpoint`] pauses a transaction that has written a row containing this account ID.
 pub const SLOW: &str = "slow-sam";

@@ -4,7 +4,6 @@ mod schemas;
 use std::thread;
 use std::time::Instant;
 
-use blackbox::{PATIENCE, Request, Service, Signal, concurrently, json, poll};
 use conduit_api::ExpectError;
 use conduit_payments::blocked_writes::lock_tables;
 use conduit_payments::payments_api::{Entry, balance, entries, internal, put_payout};
@@ -14,6 +13,7 @@ use conduit_payments::serve::{Layout, serve};
 use conduit_payments::statement_sweep::{Sent, sweep};
 use conduit_payments::timing::{QUIET, eventually};
 use conduit_system::send_until_available;
+use http_tests::{PATIENCE, Request, Service, Signal, concurrently, json, poll};
 
 use crate::books::{Books, OVERLAP, join};
 use crate::schemas::{Breakpoint, SLOW, Schema};

@@ -1,12 +1,12 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Launch, Request, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, EnvDefault, ExpectError, User, article_fields, create_article, current_user,
     email_of, login, new_article, register, registration, unique_user, user_fields, user_update,
     with,
 };
+use http_tests::{Launch, Request, Response, Service, Value, json};
 
 /// A window that doesn't end during a test, however slow the machine is.
 const HOUR: u64 = 3600;

@@ -1,8 +1,8 @@
-use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, current_user, email_of, login, register, register_with,
     registration, unique_user, user_fields, user_update, with, without,
 };
+use http_tests::{Request, Response, Service, Value, json};
 
 /// Returns the public fields of a user who has just registered.
 fn account(username: &str) -> Value {

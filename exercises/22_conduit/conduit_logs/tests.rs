@@ -3,11 +3,11 @@ use std::io::{Read, Write};
 use std::sync::mpsc;
 use std::time::Instant;
 
-use blackbox::{Launch, Response, Service, Value, concurrently, json};
 use conduit_api::{
     Authenticate, current_user, login, register, registration, unique_user, user_fields,
     user_update, with,
 };
+use http_tests::{Launch, Response, Service, Value, concurrently, json};
 
 const FIELDS: [&str; 5] = ["request_id", "method", "path", "status", "duration_ms"];
 
@@ -134,7 +134,8 @@ fn expect_not_logged(service: &Service, secrets: &[(&str, &str)]) {
     let logs = settled_logs(service);
     for (secret, what) in secrets {
         if let Some(line) = logs.iter().find(|line| line.contains(secret)) {
-            println!("Logged:   {}", line.chars().take(300).collect::<String>());
+            let start: String = line.chars().take(300).collect();
+            print!("{}", http_tests::section("Logged:", &[start]));
             service.fail(&format!("the log contains {what}"));
         }
     }

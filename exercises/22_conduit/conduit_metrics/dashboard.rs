@@ -7,12 +7,12 @@ use std::path::PathBuf;
 use std::time::{Instant, SystemTime};
 use std::{env, fs};
 
-use blackbox::{Database, Launch, Service, Value, concurrently, json};
 use conduit_api::{Authenticate, User, create_article, register};
 use conduit_system::{moderator, new_comment, notifier, replica, verdict, worker};
+use fault_injection::fake::Reply;
+use http_tests::{Database, Launch, Service, Value, concurrently, json};
 use promsim::{Labels, NAME, Page, Query, Store};
 use seeded::Rng;
-use testbed::fake::Reply;
 
 use crate::scrape::{
     ERROR_ALERT, RULE_FILE, SCRAPE_SECONDS, metric_type, read_rules, scrape, with_target,

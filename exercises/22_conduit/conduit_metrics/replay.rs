@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::OnceLock;
 
-use blackbox::Launch;
 use conduit_api::{create_article, create_comment, register};
 use conduit_system::{moderator, new_comment};
+use http_tests::Launch;
 use promsim::{Labels, NAME, Page, Store, Vector};
 
 use crate::scrape::{

@@ -2,7 +2,7 @@
 
 use std::{fs, io};
 
-use blackbox::{PATIENCE, Response, Service, poll};
+use http_tests::{PATIENCE, Response, Service, poll};
 use promsim::{Error, Labels, NAME, Page, Rules, Vector};
 
 use crate::openmetrics;
@@ -117,7 +117,7 @@ pub fn fail(service: &Service, samples: &[(Labels, f64)], message: &str) -> ! {
 
 /// Returns the project's rule file, as text and parsed.
 pub fn read_rules() -> Result<(String, Rules), String> {
-    let path = blackbox::project_dir().join(RULE_FILE);
+    let path = http_tests::project_dir().join(RULE_FILE);
     let text = fs::read_to_string(path).map_err(|error| {
         if error.kind() == io::ErrorKind::NotFound {
             format!("expected the file {RULE_FILE} in the project's directory")

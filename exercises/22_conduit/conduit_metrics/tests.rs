@@ -6,17 +6,17 @@ mod scrape;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
-use blackbox::{Database, Launch, PATIENCE, Service, concurrently, poll};
 use conduit_api::{Authenticate, create_article, create_comment, register};
 use conduit_system::{Layout, moderator, new_comment, notifier, replica, worker};
+use fault_injection::fake::Reply;
+use fault_injection::{postgres, tcp};
+use http_tests::{Database, Launch, PATIENCE, Service, concurrently, poll};
 use promsim::NAME;
 use replay::{BACKLOG_LIMIT, Scenario};
 use scrape::{
     BACKLOG, DURATION, DURATION_COUNT, ERROR_ALERT, REQUESTS, changes, fail, parse, samples,
     scrape, scrape_after,
 };
-use testbed::fake::Reply;
-use testbed::{postgres, tcp};
 
 #[test]
 fn every_request_is_recorded_once() {

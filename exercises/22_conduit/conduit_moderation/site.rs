@@ -5,11 +5,11 @@ use std::net::TcpStream;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, PATIENCE, Request, Response, Service, json, poll};
 use conduit_api::{ExpectError, User, create_article, register};
 use conduit_system::{InFlight, expect_unavailable, moderate, new_comment, verdict};
-use testbed::audit::Timeline;
-use testbed::fake::{Call, Fake, Reply};
+use fault_injection::audit::Timeline;
+use fault_injection::fake::{Call, Fake, Reply};
+use http_tests::{Database, Launch, PATIENCE, Request, Response, Service, json, poll};
 
 /// Timers and clocks round differently, so a wait may seem this much too short.
 pub const TOLERANCE: Duration = Duration::from_millis(5);

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, PATIENCE, Port, Response, concurrently, json, poll};
 use conduit_api::{Authenticate, ExpectError, create_article, register};
 use conduit_system::{Layout, article_path, edit, new_comment, verdict};
+use fault_injection::fake::{Call, Reply};
+use http_tests::{Database, PATIENCE, Port, Response, concurrently, json, poll};
 use site::{COOLDOWN, Site, TOLERANCE, launch, operation};
-use testbed::fake::{Call, Reply};
 
 #[test]
 fn only_allowed_comments_are_stored() {

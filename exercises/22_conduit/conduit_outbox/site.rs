@@ -3,11 +3,11 @@
 use std::thread;
 use std::time::Duration;
 
-use blackbox::{Database, Launch, Service};
 use conduit_api::{User, create_article, register};
 use conduit_system::new_comment;
-use testbed::audit::Timeline;
-use testbed::fake::{Call, Fake};
+use fault_injection::audit::Timeline;
+use fault_injection::fake::{Call, Fake};
+use http_tests::{Database, Launch, Service};
 
 /// How long to watch for a call that must not happen. This is several polling intervals.
 pub const QUIET: Duration = Duration::from_millis(100);

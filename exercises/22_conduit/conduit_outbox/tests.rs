@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, PATIENCE, STARTUP_LIMIT, Service, Signal, json, poll};
 use conduit_api::{Authenticate, create_article, create_comment, dotenv_sets};
 use conduit_system::{InFlight, Layout, expect_status_despite, is_starting, new_comment};
+use fault_injection::fake::{Call, Reply};
+use fault_injection::locks::waiting;
+use fault_injection::postgres;
+use fault_injection::tcp::Proxy;
+use http_tests::{Database, PATIENCE, STARTUP_LIMIT, Service, Signal, json, poll};
 use site::{LEASE, QUIET, Site, is_about, operation};
-use testbed::fake::{Call, Reply};
-use testbed::locks::waiting;
-use testbed::postgres;
-use testbed::tcp::Proxy;
 
 /// Timers and clocks round differently, so a wait may seem this much too short.
 const TOLERANCE: Duration = Duration::from_millis(5);

@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
-use blackbox::{Database, Launch, Request, Service, Signal, json};
 use conduit_api::{
     EnvDefault, ExpectError, User, current_user, login, register, register_with, registration,
     unique_user, user_fields, user_update, with,
 };
+use http_tests::{Database, Launch, Request, Service, Signal, json};
 use md5::Md5;
 use sha1::Sha1;
 use sha2::{Digest, Sha256, Sha512};

@@ -1,6 +1,5 @@
 use std::thread;
 
-use blackbox::{Database, PATIENCE, Response, Service, Signal, concurrently, json, poll};
 use conduit_api::{ExpectError, dotenv_sets, with, without};
 use conduit_payments::blocked_writes::block_writes;
 use conduit_payments::payments_api::{
@@ -15,8 +14,9 @@ use conduit_payments::serve::{Layout, serve};
 use conduit_payments::statement_sweep::sweep;
 use conduit_payments::timing::{HEAD_START, QUIET, eventually};
 use conduit_system::{InFlight, send_until_available};
-use testbed::locks::waiting;
-use testbed::tcp;
+use fault_injection::locks::waiting;
+use fault_injection::tcp;
+use http_tests::{Database, PATIENCE, Response, Service, Signal, concurrently, json, poll};
 
 fn calls_about(provider: &Provider, id: &str) -> usize {
     let attempts = provider.attempts();

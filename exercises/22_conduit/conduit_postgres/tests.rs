@@ -4,8 +4,6 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
-use blackbox::wire::http::{read_body, read_response_head};
-use blackbox::{Database, Launch, PATIENCE, Service, TempDir, advise, json, lock, poll};
 use conduit_api::{
     Authenticate, EnvDefault, ExpectError, User, article_fields, create_article, create_comment,
     current_user, dotenv_sets, login, new_article, register, registration, user_fields,
@@ -14,8 +12,10 @@ use conduit_api::{
 use conduit_system::races::{Races, deletions, uniqueness, updates};
 use conduit_system::routes::{self, Samples};
 use conduit_system::{InFlight, edit, expect_tables, new_comment};
-use testbed::locks::TableLocks;
-use testbed::{postgres, tcp};
+use fault_injection::locks::TableLocks;
+use fault_injection::{postgres, tcp};
+use http_tests::wire::http::{read_body, read_response_head};
+use http_tests::{Database, Launch, PATIENCE, Service, TempDir, advise, json, lock, poll};
 
 #[track_caller]
 fn start(database: &Database, launch: Launch) -> Service {
@@ -163,7 +163,7 @@ fn unusable_settings_are_configuration_errors() {
             .iter()
             .find(|line| line.contains("mistyped-password"))
         {
-            println!("Log:      {line}");
+            print!("{}", http_tests::log_section("Log:", &[line]));
             panic!("the error message for {mistake} contains the password from DATABASE_URL");
         }
     }

@@ -1,11 +1,11 @@
-use blackbox::{Database, Launch, Request, Response, Service, json};
 use conduit_api::{
     Authenticate, User, article_fields, create_article, create_comment, expect_tags, new_article,
     register,
 };
 use conduit_system::races::Races;
 use conduit_system::{article_path, edit, new_comment};
-use testbed::postgres::{Proxy, Statement};
+use fault_injection::postgres::{Proxy, Statement};
+use http_tests::{Database, Launch, Request, Response, Service, json};
 
 const MANY: usize = 8;
 const EXTRA_STATEMENTS: usize = 2;

@@ -4,12 +4,12 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Instant;
 
-use blackbox::{Database, Launch, PATIENCE, Request, Response, Service, json};
 use conduit_api::{Authenticate, User, create_article, create_comment, register, user_update};
 use conduit_payments::standby::Standby;
 use conduit_payments::timing::eventually;
-use testbed::hold::Hold;
-use testbed::{postgres, tcp};
+use fault_injection::hold::Hold;
+use fault_injection::{postgres, tcp};
+use http_tests::{Database, Launch, PATIENCE, Request, Response, Service, json};
 
 /// Bob's bio, article, tag and comment contain this word, so a proxy can see where they came from.
 pub const MARKER: &str = "zeppelin";

@@ -4,7 +4,6 @@ use std::panic::resume_unwind;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, PATIENCE, Request, json, poll};
 use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, current_user, login, register,
     registration, user_fields, user_update,
@@ -15,9 +14,10 @@ use conduit_payments::statement_sweep::{Sent, sweep};
 use conduit_payments::timing::{QUIET, eventually};
 use conduit_payments::tips_api::{get_tip, new_tip};
 use conduit_system::{InFlight, new_comment};
-use testbed::hold::nth;
-use testbed::locks::waiting;
-use testbed::redis;
+use fault_injection::hold::nth;
+use fault_injection::locks::waiting;
+use fault_injection::redis;
+use http_tests::{Database, PATIENCE, Request, json, poll};
 
 use crate::replicated_site::{MARKER, Site, set_bio};
 

@@ -1,5 +1,5 @@
-use blackbox::{Response, Service, Value, json};
 use conduit_api::{ExpectError, email_of, registration, unique_user, user_fields, with, without};
+use http_tests::{Response, Service, Value, json};
 
 /// Checks that a registration succeeds and returns the user as it was sent.
 #[track_caller]

@@ -1,10 +1,6 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{
-    Database, Launch, PATIENCE, Request, Response, STARTUP_LIMIT, Service, Signal, concurrently,
-    json, poll,
-};
 use conduit_api::{
     ExpectError, article_fields, current_user, login, new_article, register, user_update,
 };
@@ -13,10 +9,14 @@ use conduit_system::routes::{self, Samples};
 use conduit_system::{
     InFlight, expect_status_despite, expect_unavailable, is_starting, replica, send_until_available,
 };
-use testbed::hold::{self, Hold};
-use testbed::locks::{self, TableLocks};
-use testbed::postgres;
-use testbed::tcp::Proxy;
+use fault_injection::hold::{self, Hold};
+use fault_injection::locks::{self, TableLocks};
+use fault_injection::postgres;
+use fault_injection::tcp::Proxy;
+use http_tests::{
+    Database, Launch, PATIENCE, Request, Response, STARTUP_LIMIT, Service, Signal, concurrently,
+    json, poll,
+};
 
 /// Much longer than the tests' `DATABASE_TIMEOUT_MS`, but shorter than its default.
 const BELOW_DEFAULT_TIMEOUT: Duration = Duration::from_millis(4800);

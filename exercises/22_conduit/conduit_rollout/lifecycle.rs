@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use blackbox::{PATIENCE, Service, Signal, poll};
+use http_tests::{PATIENCE, Service, Signal, poll};
 
 /// Returns the status of `GET /ready`, or `None` if there is no response.
 pub fn readiness(service: &Service) -> Option<u16> {

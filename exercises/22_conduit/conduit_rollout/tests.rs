@@ -6,18 +6,18 @@ use std::sync::atomic::AtomicBool;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, PATIENCE, Port, STARTUP_LIMIT, Service, poll};
 use conduit_api::{
     ExpectError, create_article, create_comment, has_stopped_accepting, register, registration,
     user_fields,
 };
 use conduit_system::routes::Samples;
 use conduit_system::{InFlight, Layout, is_starting, new_comment};
+use fault_injection::audit::Timeline;
+use fault_injection::balancer::Balancer;
+use fault_injection::fake::{Call, Fake, Reply};
+use fault_injection::tcp::Proxy;
+use http_tests::{Database, Launch, PATIENCE, Port, STARTUP_LIMIT, Service, poll};
 use lifecycle::{begin_shutdown, expect_ready, readiness};
-use testbed::audit::Timeline;
-use testbed::balancer::Balancer;
-use testbed::fake::{Call, Fake, Reply};
-use testbed::tcp::Proxy;
 use traffic::{StopOnDrop, Traffic};
 
 const DELAY: &str = "SHUTDOWN_DELAY_MS";
@@ -89,7 +89,7 @@ fn a_process_is_ready_only_after_its_migrations() {
         line.starts_with("http_requests_total") && line.contains("\"GET\"") && value > Some(0.0)
     };
     if let Some(line) = metrics.lines().find(counts_a_get) {
-        println!("Metric:   {line}");
+        print!("{}", http_tests::section("Metric:", &[line]));
         service.fail("expected GET /ready to be left out of the HTTP metrics");
     }
 }

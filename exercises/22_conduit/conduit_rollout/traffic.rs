@@ -5,12 +5,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Duration;
 
-use blackbox::{Launch, Request, Service, Signal, lock};
 use conduit_api::{User, article_fields, new_article};
 use conduit_system::new_comment;
+use fault_injection::audit::Timeline;
+use fault_injection::balancer::Balancer;
+use http_tests::{Launch, Request, Service, Signal, lock};
 use seeded::Rng;
-use testbed::audit::Timeline;
-use testbed::balancer::Balancer;
 
 use crate::lifecycle::{begin_shutdown, expect_ready};
 

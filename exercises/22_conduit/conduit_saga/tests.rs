@@ -1,6 +1,5 @@
 use std::thread;
 
-use blackbox::{Database, Launch, Request, Service, Signal, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, create_comment, current_user,
     login, new_article, register, user_update,
@@ -22,9 +21,10 @@ use conduit_payments::timing::{NEVER, QUIET, eventually};
 use conduit_payments::tipping_site::Site;
 use conduit_payments::tips_api::get_tip;
 use conduit_system::{InFlight, send_until_available};
-use testbed::fake::{Fake, Reply};
-use testbed::hold::Hold;
-use testbed::postgres;
+use fault_injection::fake::{Fake, Reply};
+use fault_injection::hold::Hold;
+use fault_injection::postgres;
+use http_tests::{Database, Launch, Request, Service, Signal, Value, json};
 
 /// What a tip of 500 cents to Alice adds to each account, at the default fee.
 const CREDITS: [(&str, i64); 3] = [

@@ -1,14 +1,14 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Launch, Request, Response, STARTUP_LIMIT, Service, Value, json, poll};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, create_comment, new_article,
     register, user_update, with, without,
 };
 use conduit_system::races::Races;
 use conduit_system::{InFlight, article_path, edit, is_starting, replica};
-use testbed::locks::TableLocks;
+use fault_injection::locks::TableLocks;
+use http_tests::{Database, Launch, Request, Response, STARTUP_LIMIT, Service, Value, json, poll};
 
 const LOCK_TIMEOUT: &str = "MIGRATION_LOCK_TIMEOUT_MS";
 

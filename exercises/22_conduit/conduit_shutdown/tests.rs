@@ -3,11 +3,11 @@ use std::net::TcpStream;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Launch, Pending, Request, Service, Signal, json};
 use conduit_api::{
     EnvDefault, email_of, has_stopped_accepting, login, password_of, register, registration,
     user_fields, user_update,
 };
+use http_tests::{Launch, Pending, Request, Service, Signal, json};
 
 /// The time allowed for anything that should happen right away.
 const PROMPTLY: Duration = Duration::from_secs(5);

@@ -2,12 +2,12 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use blackbox::{Launch, PATIENCE, Request, Response, Service, Value, json, poll};
 use conduit_api::{
     Authenticate, EnvDefault, ExpectError, dotenv_sets, email_of, login, password_of, registration,
     unique_user, with, without,
 };
 use hmac::{Hmac, KeyInit, Mac};
+use http_tests::{Launch, PATIENCE, Request, Response, Service, Value, json, poll};
 use sha2::{Sha256, Sha512};
 
 /// The secret that backlings sets, both for the tests and for `backlings serve`.

@@ -1,7 +1,7 @@
 //! Finds a request's IDs in responses, log lines and outgoing calls.
 
-use blackbox::{Request, Response, Service, Value};
-use testbed::fake::{Call, Fake};
+use fault_injection::fake::{Call, Fake};
+use http_tests::{Request, Response, Service, Value};
 
 pub const TRACE_ID: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
 pub const PARENT_ID: &str = "00f067aa0ba902b7";

@@ -3,13 +3,13 @@ mod context;
 use std::collections::{HashMap, HashSet};
 use std::thread;
 
-use blackbox::{Database, Launch, PATIENCE, Service, Signal, concurrently, poll};
 use conduit_api::{User, create_article, register};
 use conduit_system::{Layout, moderator, new_comment, notifier, replica, verdict, worker};
 use context::{
     Context, PARENT_ID, TRACE_ID, entry, logged_trace_id, request_id, request_line, values,
 };
-use testbed::fake::{Call, Fake, Reply};
+use fault_injection::fake::{Call, Fake, Reply};
+use http_tests::{Database, Launch, PATIENCE, Service, Signal, concurrently, poll};
 
 /// Starts an API with moderation, and returns it with a user and an article's slug.
 #[track_caller]

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::{User, new_article};
+use http_tests::{Request, Response, Service, Value, json};
 
 /// Returns a request with a variant of `key` that no other test uses.
 pub fn publish<'a>(service: &'a Service, author: &User, key: &str, fields: Value) -> Request<'a> {

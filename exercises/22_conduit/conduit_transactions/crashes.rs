@@ -4,7 +4,7 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Instant;
 
-use blackbox::{Request, Response, Service, Signal, concurrently};
+use http_tests::{Request, Response, Service, Signal, concurrently};
 
 /// The number of clients that are writing when the service is killed.
 pub const WRITERS: usize = 4;

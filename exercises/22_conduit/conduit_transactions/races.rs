@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Request, Response, Service, Value, json};
 use conduit_api::{Authenticate, ExpectError, User, unique_user};
+use http_tests::{Database, Request, Response, Service, Value, json};
 
 /// The number of requests that are released at the same moment.
 pub const CLIENTS: usize = 8;

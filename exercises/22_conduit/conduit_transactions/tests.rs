@@ -9,12 +9,12 @@ use articles::{
     created, expect_count, expect_retry, is_complete, publish, publish_with_exact_key,
     versioned_article,
 };
-use blackbox::{Service, json};
 use conduit_api::{
     Authenticate, ExpectError, article_fields, create_article, new_article, register, registration,
     unique_user, user_update, with,
 };
 use crashes::{CRASHES, WRITERS, crash_during};
+use http_tests::{Service, json};
 use races::{
     CLIENTS, ROUNDS, comment, contested, edit, expect_all, expect_one_winner, many_rounds, race,
     slugs,

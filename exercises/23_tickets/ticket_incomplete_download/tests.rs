@@ -1,7 +1,7 @@
-use blackbox::{Response, Service};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, new_article, register,
 };
+use http_tests::{Response, Service};
 use learner_tests::ticket;
 
 /// More than the report's longest feed, and more than any reasonable batch size.

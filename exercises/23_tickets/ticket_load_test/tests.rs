@@ -1,10 +1,10 @@
 use std::sync::OnceLock;
 
-use blackbox::{Launch, Response, Service, Value, json};
 use conduit_api::{
     Authenticate, User, article_fields, create_article, create_comment, new_article, register,
     user_update, with,
 };
+use http_tests::{Launch, Response, Service, Value, json};
 use learner_tests::ticket::load_test;
 
 /// The highest score that passes each part.

@@ -1,7 +1,7 @@
 use std::collections::HashMap;
 
-use blackbox::{Response, Service, Value, json};
 use conduit_api::{Authenticate, ExpectError, User, create_article, register};
+use http_tests::{Response, Service, Value, json};
 use learner_tests::ticket;
 
 /// The mobile app, with one of its user's articles open.

@@ -1,5 +1,5 @@
-use blackbox::{Response, Service, Value, json};
 use conduit_api::{Authenticate, User, create_article, create_comment, register};
+use http_tests::{Response, Service, Value, json};
 use learner_tests::ticket;
 
 /// Returns three users, and the slug of an article by the first.

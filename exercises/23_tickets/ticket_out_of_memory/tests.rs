@@ -1,9 +1,9 @@
 use std::hash::{DefaultHasher, Hasher};
 
-use blackbox::{Response, Service, json};
 use conduit_api::{
     Authenticate, User, article_fields, create_article, new_article, register, with,
 };
+use http_tests::{Response, Service, json};
 use learner_tests::ticket;
 
 const ARTICLES: usize = 100;

@@ -1,7 +1,7 @@
 use std::fs;
 
-use blackbox::{Service, Value, json, project_dir};
 use conduit_api::{Authenticate, User, article_fields, create_article, new_article, register};
+use http_tests::{Service, Value, json, project_dir};
 use learner_tests::ticket;
 
 fn favorite(service: &Service, user: &User, slug: &str) {

@@ -3,12 +3,12 @@
 //! A blocker's function returns `false`, without any details, while its defect is untouched. Once you
 //! have started to fix the defect, the remaining checks fail with the usual report.
 
-use blackbox::{Request, Service, json};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, create_comment, current_user,
     expect_tags, login, new_article, register, register_with, registration, unique_user,
     user_update, with,
 };
+use http_tests::{Request, Service, json};
 use learner_tests::ticket;
 
 use crate::{close, service};

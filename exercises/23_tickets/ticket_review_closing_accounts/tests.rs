@@ -1,10 +1,10 @@
 mod spoilers;
 
-use blackbox::{Launch, Request, Service, json};
 use conduit_api::{
     Authenticate, ExpectError, User, create_article, create_comment, current_user, register,
     registration, unique_user, with,
 };
+use http_tests::{Launch, Request, Service, json};
 use learner_tests::ticket;
 
 fn service() -> Service {

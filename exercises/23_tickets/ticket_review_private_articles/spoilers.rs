@@ -3,11 +3,11 @@
 //! A blocker's function returns `false`, without any details, while its defect is untouched. Once you
 //! have started to fix the defect, the remaining checks fail with the usual report.
 
-use blackbox::{Request, Service, json};
 use conduit_api::{
     Authenticate, ExpectError, article_fields, create_article, create_comment, new_article,
     register,
 };
+use http_tests::{Request, Service, json};
 
 use crate::{create_private, edit, expect_hidden};
 

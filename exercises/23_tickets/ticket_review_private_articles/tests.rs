@@ -1,9 +1,9 @@
 mod spoilers;
 
-use blackbox::{Response, Service, Value, json};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, new_article, register, with,
 };
+use http_tests::{Response, Service, Value, json};
 use learner_tests::ticket;
 
 /// Creates a private article and returns its path.

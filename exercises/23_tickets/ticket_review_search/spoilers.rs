@@ -3,8 +3,8 @@
 //! A blocker's function returns `false`, without any details, while its defect is untouched. Once you
 //! have started to fix the defect, the remaining checks fail with the usual report.
 
-use blackbox::Service;
 use conduit_api::{Authenticate, ExpectError, article_fields, new_article, register, with};
+use http_tests::Service;
 
 use crate::{expect_titles, list, publish};
 

@@ -1,9 +1,9 @@
 mod spoilers;
 
-use blackbox::{Response, Service, Value};
 use conduit_api::{
     Authenticate, ExpectError, User, article_fields, create_article, new_article, register, with,
 };
+use http_tests::{Response, Service, Value};
 use learner_tests::ticket;
 
 fn list(service: &Service, query: &str) -> Response {

@@ -1,8 +1,8 @@
 use std::io::{ErrorKind, Write};
 use std::time::{Duration, Instant};
 
-use blackbox::{Request, Service, Value, json};
 use conduit_api::{ExpectError, register, user_update};
+use http_tests::{Request, Service, Value, json};
 use learner_tests::ticket;
 
 /// The number of sections in each kind of draft. A section has four lines.

@@ -1,8 +1,8 @@
-use blackbox::{Request, Response, Service, json};
 use conduit_api::{
     Authenticate, User, article_fields, create_article, current_user, expect_tags, new_article,
     register, user_update,
 };
+use http_tests::{Request, Response, Service, json};
 use learner_tests::ticket;
 
 fn set<'a>(service: &'a Service, user: &User, name: &str, value: bool) -> Request<'a> {

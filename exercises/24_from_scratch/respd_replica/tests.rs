@@ -2,6 +2,7 @@ use std::fs;
 use std::net::TcpListener;
 use std::time::{Duration, Instant};
 
+use fault_injection::tcp::Proxy;
 use respd_tests::contention::{
     ONE_ENTRY, evict_concurrently, overwrite_concurrently, write_backlog,
 };
@@ -11,7 +12,6 @@ use respd_tests::{
 };
 use subprocess::poll;
 use tcp_tests::{Client, Launch, patience, sleep_since};
-use testbed::tcp::Proxy;
 
 #[track_caller]
 fn check_read_only(reader: &mut Client) {

@@ -1,9 +1,9 @@
-//! Adds parameters and SQLSTATEs to the PostgreSQL client of `blackbox`.
+//! Adds parameters and SQLSTATEs to the PostgreSQL client of `http-tests`.
 
 use std::io;
 
-use blackbox::wire::postgres::row;
-use blackbox::{Rows, Session};
+use http_tests::wire::postgres::row;
+use http_tests::{Rows, Session};
 
 pub(crate) const URL_VARIABLE: &str = "BACKLINGS_POSTGRES_URL";
 const MAX_ROWS: usize = 20_000;

@@ -5,7 +5,7 @@ use std::panic::resume_unwind;
 use std::sync::{Mutex, MutexGuard};
 use std::thread::{self, JoinHandle};
 
-use blackbox::{PATIENCE, lock, poll_for};
+use http_tests::{PATIENCE, lock, poll_for};
 
 use crate::connection::{Connection, Outcome, SqlError, URL_VARIABLE};
 use crate::{Script, TIME_LIMIT};

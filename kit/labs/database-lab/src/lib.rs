@@ -30,7 +30,7 @@ use std::fmt::Display;
 use std::time::Duration;
 use std::{env, thread};
 
-use blackbox::ServerUrl;
+use http_tests::ServerUrl;
 use test_events::Facts;
 
 pub use connection::{Connection, Outcome, SqlError};

@@ -5,7 +5,7 @@ use std::net::TcpStream;
 use std::sync::{Mutex, MutexGuard};
 use std::{fmt, thread};
 
-use blackbox::{lock, wire};
+use http_tests::{lock, wire};
 
 use crate::{TIME_LIMIT, lua};
 

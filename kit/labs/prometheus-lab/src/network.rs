@@ -6,7 +6,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::{mem, thread};
 
-use blackbox::wire::http::{header, read_any_request_head, read_body};
+use http_tests::wire::http::{header, read_any_request_head, read_body};
 use serde_json::Value;
 use sim_common::yaml;
 use subprocess::lock;

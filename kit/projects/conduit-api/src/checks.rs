@@ -1,6 +1,6 @@
 //! Checks on responses.
 
-use blackbox::{Response, Service, Value, json};
+use http_tests::{Response, Service, Value, json};
 
 /// Checks a response of the form `{"errors":{"KEY":["message"]}}`. Any message is accepted.
 pub trait ExpectError {

@@ -2,7 +2,7 @@
 
 use std::env;
 
-use blackbox::{Launch, dotenv_variables};
+use http_tests::{Launch, dotenv_variables};
 
 /// Returns whether the project has a `.env` file that sets the variable `name`.
 pub fn dotenv_sets(name: &str) -> bool {

@@ -1,6 +1,6 @@
 //! Test data, and the requests that create it.
 
-use blackbox::{Request, Service, Value, json};
+use http_tests::{Request, Service, Value, json};
 
 /// A registered user.
 #[derive(Clone, Debug)]

@@ -3,7 +3,7 @@
 use std::io::{ErrorKind, Read, Write};
 use std::time::Duration;
 
-use blackbox::Service;
+use http_tests::Service;
 
 /// How long a new connection must be ignored to count as not accepted.
 const SILENCE: Duration = Duration::from_secs(1);

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use blackbox::Service;
+use http_tests::Service;
 
 const FILE_HEADER: usize = 100;
 const WAL_HEADER: usize = 32;

@@ -3,7 +3,7 @@
 use std::thread;
 use std::time::{Duration, SystemTime};
 
-use blackbox::Response;
+use http_tests::Response;
 
 /// Returns the timestamp at `pointer`. Fails the test unless it's in RFC 3339 format and in UTC.
 #[track_caller]

@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use blackbox::{Service, Signal};
+use http_tests::{Service, Signal};
 
 use crate::requests::{User, article_fields, new_article, with};
 use crate::sqlite::{Pages, columns, header_and_values};

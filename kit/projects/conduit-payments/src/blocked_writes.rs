@@ -2,9 +2,9 @@
 
 use std::thread;
 
-use blackbox::{Database, PATIENCE, Request, Response, Session, poll, poll_for};
 use conduit_system::InFlight;
-use testbed::locks::waiting;
+use fault_injection::locks::waiting;
+use http_tests::{Database, PATIENCE, Request, Response, Session, poll, poll_for};
 
 use crate::timing::{HEAD_START, QUIET};
 

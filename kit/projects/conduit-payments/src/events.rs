@@ -1,9 +1,9 @@
 //! The events that the two services exchange.
 
-use amqpbed::{Broker, Event, Step};
-use blackbox::{Value, json};
 use conduit_api::{with, without};
-use testbed::audit::Timeline;
+use fault_injection::audit::Timeline;
+use http_tests::{Value, json};
+use rabbitmq_tests::{Broker, Event, Step};
 
 // The names in the contract, without `AMQP_PREFIX`.
 pub const EXCHANGE: &str = "events";

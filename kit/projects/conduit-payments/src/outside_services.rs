@@ -4,11 +4,11 @@ use std::cell::RefCell;
 use std::thread;
 use std::time::Duration;
 
-use amqpbed::{Broker, Event, Message, Step};
-use blackbox::{Database, Launch, PATIENCE, Request, Service, Signal, Value, json, poll_for};
-use testbed::audit::Timeline;
-use testbed::fake::Fake;
-use testbed::hold::Hold;
+use fault_injection::audit::Timeline;
+use fault_injection::fake::Fake;
+use fault_injection::hold::Hold;
+use http_tests::{Database, Launch, PATIENCE, Request, Service, Signal, Value, json, poll_for};
+use rabbitmq_tests::{Broker, Event, Message, Step};
 
 use crate::events::{DEAD_LETTERS, EXCHANGE, add_messages, is_step};
 use crate::payments_api::payment_status;

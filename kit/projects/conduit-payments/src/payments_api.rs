@@ -1,7 +1,7 @@
 //! Requests to the payments service's internal API.
 
-use blackbox::{Request, Service, Value, json};
 use conduit_system::send_until_available;
+use http_tests::{Request, Service, Value, json};
 
 pub const SERVICE_TOKEN: &str = "local-service-token";
 

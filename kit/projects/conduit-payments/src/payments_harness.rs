@@ -1,8 +1,8 @@
 //! The payments service alone, with its database and the provider.
 
-use blackbox::{Database, Launch, Response, Service};
-use testbed::audit::Timeline;
-use testbed::postgres;
+use fault_injection::audit::Timeline;
+use fault_injection::postgres;
+use http_tests::{Database, Launch, Response, Service};
 
 use crate::payments_api::{get_payment, payment_fields, payment_status, put_payment};
 use crate::provider::{Attempt, Kind, Provider, Webhook};

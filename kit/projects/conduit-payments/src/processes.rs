@@ -1,7 +1,7 @@
 //! Configures the processes that the tests start.
 
-use amqpbed::Broker;
-use blackbox::{Database, Launch};
+use http_tests::{Database, Launch};
+use rabbitmq_tests::Broker;
 
 use crate::payments_api::SERVICE_TOKEN;
 use crate::provider::{Provider, WEBHOOK_SECRET};

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use std::{env, thread};
 
-use amqpbed::{Broker, Event, Step};
-use blackbox::{Database, Launch, ServerUrl};
 use conduit_system::{
     Controls, Supervised, Traffic, define_for_shell, main_port, nearby_port, open_main_port,
     print_as, print_log,
 };
+use http_tests::{Database, Launch, ServerUrl};
+use rabbitmq_tests::{Broker, Event, Step};
 
 use crate::payments_api::SERVICE_TOKEN;
 use crate::processes::default_payments;

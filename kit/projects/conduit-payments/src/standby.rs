@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 use std::{env, thread};
 
-use blackbox::{Database, ServerUrl, Session, lock, poll_for};
+use http_tests::{Database, ServerUrl, Session, lock, poll_for};
 
 const LOCK_KEY: i64 = 0x7374_616e_6462;
 

@@ -7,11 +7,11 @@ use std::collections::{BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
 use std::thread;
 
-use blackbox::{Request, Response, Service, lock};
 use conduit_api::ExpectError;
 use conduit_system::send_until_available;
-use testbed::hold::Hold;
-use testbed::postgres;
+use fault_injection::hold::Hold;
+use fault_injection::postgres;
+use http_tests::{Request, Response, Service, lock};
 
 use crate::provider::Webhook;
 

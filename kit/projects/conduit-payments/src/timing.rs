@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{EXPECTED_STATE, PATIENCE, Wait};
+use http_tests::{EXPECTED_STATE, PATIENCE, Wait};
 
 /// How long to watch for something that must not happen. This is several polling intervals.
 pub const QUIET: Duration = Duration::from_millis(100);

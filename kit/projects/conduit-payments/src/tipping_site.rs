@@ -2,9 +2,9 @@
 
 use std::cell::Cell;
 
-use blackbox::{Database, Launch, Request, Service};
 use conduit_api::{Authenticate, User, create_article, register};
-use testbed::postgres;
+use fault_injection::postgres;
+use http_tests::{Database, Launch, Request, Service};
 
 use crate::tips_api::{get_tip, new_tip};
 

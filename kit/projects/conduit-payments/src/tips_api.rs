@@ -1,7 +1,7 @@
 //! Requests to Conduit's API for tips.
 
-use blackbox::{Request, Service, json};
 use conduit_api::{Authenticate, User};
+use http_tests::{Request, Service, json};
 
 /// Builds `POST /api/articles/SLUG/tips`.
 pub fn new_tip<'a>(

@@ -3,8 +3,8 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use blackbox::{Database, Request, Response, Service, Wait};
 use conduit_api::ExpectError;
+use http_tests::{Database, Request, Response, Service, Wait};
 
 /// How long a pool may take to replace its broken connections.
 const RECOVERY: Duration = Duration::from_secs(10);

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-use blackbox::{json, lock};
-use testbed::balancer::Balancer;
-use testbed::fake::{Call, Fake, Reply};
+use fault_injection::balancer::Balancer;
+use fault_injection::fake::{Call, Fake, Reply};
+use http_tests::{json, lock};
 
 use crate::output::{print_as, print_call};
 use crate::{moderate, notify};

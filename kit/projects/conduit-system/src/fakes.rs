@@ -1,7 +1,7 @@
 //! The fake moderation and notification services.
 
-use blackbox::json;
-use testbed::fake::{Call, Fake, Reply};
+use fault_injection::fake::{Call, Fake, Reply};
+use http_tests::json;
 
 /// Returns the moderation service's verdict.
 pub fn verdict(is_allowed: bool) -> Reply {

@@ -4,8 +4,8 @@ use std::panic::resume_unwind;
 use std::thread::{Scope, ScopedJoinHandle};
 use std::time::Duration;
 
-use blackbox::{PATIENCE, Request, Response, poll_for};
-use testbed::hold::Hold;
+use fault_injection::hold::Hold;
+use http_tests::{PATIENCE, Request, Response, poll_for};
 
 /// A request that is being sent on another thread.
 pub struct InFlight<'scope>(ScopedJoinHandle<'scope, Response>);

@@ -1,6 +1,6 @@
 //! Prints what the processes and fake services do in `backlings serve`.
 
-use testbed::fake::{Call, Reply};
+use fault_injection::fake::{Call, Reply};
 
 /// Marks simulated traffic, which would bury everything else if it were printed.
 pub(crate) const SIMULATED: &str = "simulated-traffic";

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use blackbox::{Database, Launch, Service};
-use testbed::fake::Fake;
+use fault_injection::fake::Fake;
+use http_tests::{Database, Launch, Service};
 
 /// Configures a replica of the API.
 pub fn replica(database: &Database, name: &str) -> Launch {

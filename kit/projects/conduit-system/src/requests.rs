@@ -1,7 +1,7 @@
 //! Requests that several stages send.
 
-use blackbox::{Request, Service, Value, json};
 use conduit_api::{Authenticate, User};
+use http_tests::{Request, Service, Value, json};
 
 /// Builds `POST /api/articles/SLUG/comments`.
 pub fn new_comment<'a>(service: &'a Service, author: &User, slug: &str, body: &str) -> Request<'a> {

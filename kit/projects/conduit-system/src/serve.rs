@@ -3,8 +3,8 @@
 use std::time::Duration;
 use std::{env, fs, thread};
 
-use blackbox::{Database, ServerUrl};
-use testbed::balancer::Balancer;
+use fault_injection::balancer::Balancer;
+use http_tests::{Database, ServerUrl};
 
 use crate::{Controls, Supervised, Traffic, default_worker, print_log, replica};
 

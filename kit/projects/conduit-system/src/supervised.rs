@@ -4,8 +4,8 @@ use std::env;
 use std::num::NonZeroU16;
 use std::time::Duration;
 
-use blackbox::{Launch, Service, kill_descendants_on_exit};
-use testbed::balancer::Balancer;
+use fault_injection::balancer::Balancer;
+use http_tests::{Launch, Service, kill_descendants_on_exit};
 
 use crate::print_as;
 

@@ -1,7 +1,7 @@
 //! Simulates users in `backlings serve`, so that the metrics have something to measure.
 
-use blackbox::{Request, Response, Service, Value, json};
 use conduit_api::{article_fields, registration, user_fields};
+use http_tests::{Request, Response, Service, Value, json};
 
 use crate::output::{SIMULATED, print_as};
 use crate::{Supervised, article_path};

@@ -4,8 +4,8 @@ use std::io;
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::sync::Arc;
 
+use fault_injection::server::Server;
 use subprocess::{PATIENCE, poll};
-use testbed::server::Server;
 
 pub(crate) struct Backend {
     pub(crate) address: SocketAddr,

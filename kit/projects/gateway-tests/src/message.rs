@@ -4,7 +4,7 @@ use std::io::Write;
 use std::net::TcpStream;
 use std::time::Duration;
 
-use blackbox::wire::http::Headers;
+use http_tests::wire::http::Headers;
 use tcp_tests::patience;
 
 use crate::interval::is_overloaded;

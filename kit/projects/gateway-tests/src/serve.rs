@@ -9,10 +9,10 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
-use blackbox::wire::http::{read_any_request_head, read_body};
+use fault_injection::server::Server;
+use http_tests::wire::http::{read_any_request_head, read_body};
 use serde_json::Value;
 use subprocess::{Listener, Log, Port, Process, TempDir, describe_exit, lock};
-use testbed::server::Server;
 
 use crate::backend::Backend;
 use crate::config;

@@ -6,7 +6,7 @@ use std::net::TcpStream;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
 
-use blackbox::wire::http::{
+use http_tests::wire::http::{
     MAX_RESPONSE_BYTES, header, read_any_request_head, read_body, read_response_head,
 };
 use subprocess::lock;

@@ -4,8 +4,8 @@
 use std::io;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use blackbox::{Value, json};
 use conduit_api::user_fields;
+use http_tests::{Value, json};
 
 use crate::injector::text;
 use crate::{Injector, Request, Response};

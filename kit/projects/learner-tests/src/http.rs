@@ -4,8 +4,8 @@ use std::io::{self, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
-use blackbox::wire::Timed;
-use blackbox::wire::http::{
+use http_tests::wire::Timed;
+use http_tests::wire::http::{
     Headers, MAX_RESPONSE_BYTES, header, read_any_request_head, read_body, read_response_head,
 };
 use serde_json::Value;

@@ -4,7 +4,7 @@ use std::io;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use blackbox::{Value, lock};
+use http_tests::{Value, lock};
 
 use crate::{Request, Response};
 

@@ -1,7 +1,7 @@
 //! Runs a learner's own API tests, in order to find out which bugs they notice.
 //!
 //! ```no_run
-//! use blackbox::Launch;
+//! use http_tests::Launch;
 //!
 //! learner_tests::run(Launch::new()).expect_pass();
 //! let run = learner_tests::run_with(Launch::new(), |request| {

@@ -3,7 +3,7 @@
 use std::panic::catch_unwind;
 use std::sync::{Arc, LazyLock};
 
-use blackbox::Launch;
+use http_tests::Launch;
 
 use crate::{Bug, Injector, Run, run, run_with};
 

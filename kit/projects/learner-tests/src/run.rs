@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 use std::{env, io};
 
-use blackbox::{EVENTS_VARIABLE, Launch, TempDir, lock, poll_for, project_dir};
+use http_tests::{EVENTS_VARIABLE, Launch, TempDir, lock, poll_for, project_dir};
 use test_events::Facts;
 
 use crate::proxy::Proxy;

@@ -3,10 +3,10 @@
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
+use fault_injection::hold::Hold;
+use fault_injection::tcp::Proxy;
 use tcp_tests::load::{crowd, rounds, send_together};
 use tcp_tests::{Client, Launch, Server, patience, wait_for};
-use testbed::hold::Hold;
-use testbed::tcp::Proxy;
 
 use crate::client::{encode, receive_many};
 use crate::contention::Contents;

@@ -9,11 +9,11 @@ use std::mem;
 use std::net::SocketAddr;
 use std::sync::{Arc, Condvar, Mutex, OnceLock};
 
+use fault_injection::relay::{Link, Relay};
+use fault_injection::tcp;
 use kafka_protocol::messages::{ApiKey, ResponseHeader};
 use kafka_protocol::protocol::{Decodable, decode_request_header_from_buffer};
 use subprocess::lock;
-use testbed::relay::{Link, Relay};
-use testbed::tcp;
 
 use crate::broker::Broker;
 use crate::frame::{read_frame, write_frame};

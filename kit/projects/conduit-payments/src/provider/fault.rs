@@ -1,7 +1,7 @@
 //! The calls that the provider receives, and what can go wrong with them.
 
+use fault_injection::fake::Call;
 use seeded::Rng;
-use testbed::fake::Call;
 
 /// The endpoint that a call is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -12,9 +12,9 @@ use std::mem;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use blackbox::{PATIENCE, lock, poll_for};
-use testbed::audit::Timeline;
-use testbed::fake::{Fake, Reply};
+use fault_injection::audit::Timeline;
+use fault_injection::fake::{Fake, Reply};
+use http_tests::{PATIENCE, lock, poll_for};
 
 use state::{State, summarize};
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Instant;
 
-use blackbox::{Value, json};
 use conduit_api::with;
-use testbed::fake::{Call, Reply};
+use fault_injection::fake::{Call, Reply};
+use http_tests::{Value, json};
 
 use super::fault::{Attempt, Fault, Operation, by_payment_method};
 use super::transaction::{Kind, Status, Transaction};

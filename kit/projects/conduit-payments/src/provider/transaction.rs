@@ -1,6 +1,6 @@
 //! The rows of the provider's books.
 
-use blackbox::{Value, json};
+use http_tests::{Value, json};
 
 use super::webhook::Webhook;
 

@@ -2,8 +2,8 @@
 
 use std::net::SocketAddr;
 
-use blackbox::{PATIENCE, Request, Service, Value};
 use hmac::{Hmac, KeyInit, Mac};
+use http_tests::{PATIENCE, Request, Service, Value};
 use sha2::Sha256;
 
 pub const WEBHOOK_SECRET: &str = "whsec_local_development";

@@ -7,10 +7,10 @@ use std::fs;
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::time::Duration;
 
-use blackbox::{Companion, PATIENCE, TempDir, Value, json, poll_for};
-use testbed::balancer::Balancer;
-use testbed::client::{self, Outcome};
-use testbed::registry::Registry;
+use fault_injection::balancer::Balancer;
+use fault_injection::client::{self, Outcome};
+use fault_injection::registry::Registry;
+use http_tests::{Companion, PATIENCE, TempDir, Value, json, poll_for};
 
 pub use serve::serve;
 

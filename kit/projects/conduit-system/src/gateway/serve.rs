@@ -5,8 +5,8 @@ use std::net::SocketAddr;
 use std::time::Duration;
 use std::{env, thread};
 
-use blackbox::{Companion, Database, Launch, ServerUrl};
-use testbed::client;
+use fault_injection::client;
+use http_tests::{Companion, Database, Launch, ServerUrl};
 
 use super::{Gateway, Instances, Settings};
 use crate::output::SIMULATED;

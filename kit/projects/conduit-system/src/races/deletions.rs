@@ -1,7 +1,7 @@
 //! Races in which one request deletes what the other is using.
 
-use blackbox::{Request, Service, json};
 use conduit_api::{Authenticate, ExpectError, User, create_article, create_comment, register};
+use http_tests::{Request, Service, json};
 
 use super::independence::{self, Action};
 use super::{Races, expect_one_winner};

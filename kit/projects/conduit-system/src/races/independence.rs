@@ -3,14 +3,14 @@
 use std::thread;
 use std::time::Duration;
 
-use blackbox::{Request, Response, Service, json, poll};
 use conduit_api::{
     Authenticate, User, article_fields, create_article, create_comment, login, new_article,
     register, registration, user_fields, user_update,
 };
-use testbed::hold::Hold;
-use testbed::locks;
-use testbed::postgres::{Proxy, is_write};
+use fault_injection::hold::Hold;
+use fault_injection::locks;
+use fault_injection::postgres::{Proxy, is_write};
+use http_tests::{Request, Response, Service, json, poll};
 
 use super::Races;
 use crate::{InFlight, article_path, edit, new_comment};

@@ -11,10 +11,10 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 
-use blackbox::{Database, Launch, Request, Response, Service, Session, poll};
 use conduit_api::{EnvDefault, ExpectError};
-use testbed::postgres::{Proxy, is_housekeeping};
-use testbed::{hold, locks};
+use fault_injection::postgres::{Proxy, is_housekeeping};
+use fault_injection::{hold, locks};
+use http_tests::{Database, Launch, Request, Response, Service, Session, poll};
 
 use crate::{InFlight, expect_tables};
 

@@ -1,10 +1,10 @@
 //! Races for a value that only one user or article can have.
 
-use blackbox::json;
 use conduit_api::{
     Authenticate, article_fields, create_article, new_article, register, registration, user_fields,
     user_update, with,
 };
+use http_tests::json;
 
 use super::independence::{self, Action};
 use super::{Races, expect_one_winner};

@@ -1,7 +1,7 @@
 //! Races between two changes to the same user or article.
 
-use blackbox::{Service, json};
 use conduit_api::{Authenticate, User, create_article, current_user, login, register, user_update};
+use http_tests::{Service, json};
 
 use super::Races;
 use super::independence::{self, Action};

@@ -1,6 +1,6 @@
 //! A request, and what it should return and change.
 
-use blackbox::{Request, Response, Value};
+use http_tests::{Request, Response, Value};
 
 /// A request, and the status that it gets when nothing goes wrong.
 pub struct Case<'a> {

@@ -2,8 +2,8 @@
 
 use std::thread;
 
-use blackbox::{Request, Response, Service, Value, section};
-use testbed::postgres::Proxy;
+use fault_injection::postgres::Proxy;
+use http_tests::{Request, Response, Service, Value, section};
 
 use super::{Case, Samples, Write};
 use crate::checks::expect_status_or_outage;

@@ -5,11 +5,11 @@ mod faults;
 
 use std::cell::Cell;
 
-use blackbox::{Request, Service, Value, json};
 use conduit_api::{
     Authenticate, User, article_fields, create_article, create_comment, current_user, login,
     new_article, register, registration, user_fields, user_update,
 };
+use http_tests::{Request, Service, Value, json};
 
 pub use case::Case;
 pub use faults::{lose_commit_response, lose_each_commit_response, lose_each_statement};

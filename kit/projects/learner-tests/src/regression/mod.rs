@@ -6,7 +6,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use blackbox::{Launch, TempDir, Value, project_dir};
+use http_tests::{Launch, TempDir, Value, project_dir};
 
 use crate::run::{command, run_command, test_words};
 use crate::{Request, run};

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{env, fs};
 
-use blackbox::{Launch, Response, Service, Value, project_dir};
 use conduit_api::{Authenticate, User, register};
+use http_tests::{Launch, Response, Service, Value, project_dir};
 
 use super::upgrade::first_change;
 use super::{compiler_settings, report};
@@ -226,7 +226,7 @@ fn table(
 
 #[cfg(test)]
 mod tests {
-    use blackbox::json;
+    use http_tests::json;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! Deploys the learner's code on top of the data that the released code has written.
 
-use blackbox::{Launch, Request, Service, Value};
 use conduit_api::{Authenticate, User, create_article, create_comment, login, register};
+use http_tests::{Launch, Request, Service, Value};
 
 /// Starts the code that is in production: the ticket's original code or, for a pull request, the
 /// branch that it would be merged into.
@@ -75,7 +75,7 @@ pub(super) fn first_change(old: &Value, new: &Value) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use blackbox::json;
+    use http_tests::json;
 
     use super::*;
 
