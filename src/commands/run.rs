@@ -5,7 +5,9 @@ use backlings_base::exit::{Exit, UsageError, bail_usage};
 use backlings_base::supervise::Cancel;
 use backlings_course::{Exercise, RealCheck, Runtime};
 use backlings_diagnosis::{explain, explain_step};
-use backlings_judge::{Judge, Sources, TestFilter, TestPlan, Verdict, VerdictKind, disk_use};
+use backlings_judge::{
+    Judge, Sources, StageScope, TestFilter, TestPlan, Verdict, VerdictKind, disk_use,
+};
 use backlings_ops::real_tools::{Outcome, Report, Request, run_stage};
 use backlings_progress::Progress;
 use backlings_study::note::Note;
@@ -294,6 +296,11 @@ fn judge_for(context: &Context, exercise: &Exercise, options: &Options) -> anyho
     let filter = options.test.clone().map(TestFilter::Contains);
     let mut plan = TestPlan::interactive(filter, options.shows_everything());
     plan.parts_passed_before = passed_parts(&context.store, exercise);
+
+    // The regression tests would only delay the real tool, and the pass no longer depends on them.
+    if options.real && context.store.progress().is_done(&exercise.name) {
+        plan.stage_scope = StageScope::OwnTests;
+    }
 
     // The later parts' failures wouldn't be shown, and a stage's tests may take long to fail.
     let is_text = options.format.format == Format::Text;

@@ -11,8 +11,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, thread};
 
-use super::{install, real};
+use serde_json::Value;
+
+use super::{install, real, with_scripts};
 use crate::support::decoy::Decoy;
+use crate::support::fixtures::projects::{pass, script};
 use crate::support::pty::eventually;
 use crate::support::{TestProject, assert_has, write};
 
@@ -29,8 +32,12 @@ in_flight = { method = "POST", path = "/", body = "{}", status = 200 }
 "#;
 
 fn project() -> TestProject {
+    project_that_checks("one")
+}
+
+fn project_that_checks(stage: &str) -> TestProject {
     let project = TestProject::with_project();
-    let folder = project.folder("one");
+    let folder = project.folder(stage);
     let folder = folder.strip_prefix(project.workspace()).unwrap();
     let toml = project.course_dir().join(folder).join("exercise.toml");
     write(&toml, &(fs::read_to_string(&toml).unwrap() + CHECK));
@@ -92,6 +99,30 @@ fn assert_cleaned_up(calls: &str) {
     for (call, kind) in calls.lines().rev().zip(kinds) {
         assert!(call.contains(kind) && call.contains(name), "{calls}");
     }
+}
+
+#[test]
+fn a_stage_that_has_passed_reruns_no_earlier_stage_before_the_build() {
+    let project = project_that_checks("two");
+    install_engine(&project, "docker", "");
+    let run = |args: &[&str]| -> Value {
+        let args = [&["run", "two", "--format=json"], args].concat();
+        let output = with_scripts(&project, &args)
+            .env("HOME", project.path())
+            .output();
+        serde_json::from_slice(&output.unwrap().stdout).unwrap()
+    };
+    project.succeed(&["reset", "one", "--language", "sh"]);
+    write(&project.own("Dockerfile"), "FROM scratch\n");
+
+    pass(&project, "two", "one two");
+    write(&project.own("main.sh"), &script("two"));
+
+    let report = run(&["--real"]);
+    assert_eq!(report["verdict"], "passed", "{report:#}");
+    assert_eq!(report["recorded"], false);
+    assert_has(&calls(&project), "docker build");
+    assert_eq!(run(&[])["verdict"], "tests_failed");
 }
 
 #[test]

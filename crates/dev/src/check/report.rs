@@ -161,7 +161,9 @@ impl Checker<'_> {
         findings.extend(results.flat_map(|result| result.findings.clone()));
         if options.scope == Scope::Records {
             // Nothing is judged for a stage that runs on request, so it has no record.
-            findings.extend(record_finding(check).filter(|_| !exercise.runs_on_request()));
+            if !exercise.runs_on_request() {
+                findings.extend(record_finding(check));
+            }
         } else if let Some(failures) = expected_failures
             && !options.write
         {

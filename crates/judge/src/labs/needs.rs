@@ -43,11 +43,10 @@ pub fn missing_products(
     // Installing a program doesn't help if the tests can't run on this system.
     let programs = (needs.programs.iter()).filter(move |_| cfg!(unix) || !needs.signals);
     let programs = programs.filter_map(|it| Some((it.name(), program_problem(*it)?)));
-    let runtime = needs.runtime.filter(|_| cfg!(unix)).into_iter();
+    let runtime = if cfg!(unix) { needs.runtime } else { None };
+    let engines = runtime.into_iter().flat_map(containers::missing_products);
 
-    servers
-        .chain(programs)
-        .chain(runtime.flat_map(containers::missing_products))
+    servers.chain(programs).chain(engines)
 }
 
 fn server_problem(server: LabServer) -> Option<EnvironmentError> {

@@ -395,7 +395,7 @@ impl EffectRunner {
                 events.push(Event::StageCheck(CheckEvent::Postponed));
                 return events;
             }
-        } else if self.checks.is_in_the_way_of(self.exercise(item)) {
+        } else if self.checks.blocks(self.exercise(item)) {
             events.extend(self.checks.stop(CheckEvent::Stopped));
         }
 
@@ -471,7 +471,7 @@ impl EffectRunner {
                 on_disk: None,
             });
         }
-        if self.checks.is_in_the_way_of(exercise) {
+        if self.checks.blocks(exercise) {
             return Some(Event::StageCheck(CheckEvent::Postponed));
         }
 

@@ -65,7 +65,7 @@ impl StageChecks {
     }
 
     /// Returns whether a check keeps the exercise from running. An image has a build of its own.
-    pub(super) fn is_in_the_way_of(&self, exercise: &Exercise) -> bool {
+    pub(super) fn blocks(&self, exercise: &Exercise) -> bool {
         self.is_using(exercise) && exercise.runtime().is_none()
     }
 

@@ -108,7 +108,9 @@ pub(super) fn cause(output: &str) -> &str {
     let step_index = lines.iter().rposition(|line| step(line).is_some());
     let after_step = &lines[step_index.map_or(0, |index| index + 1)..];
 
-    let texts = after_step.iter().map(|line| without_decoration(line));
+    let step_output = buildkit_step_output(&lines);
+    let texts = step_output.iter().chain(after_step);
+    let texts = texts.map(|line| without_decoration(line));
     let texts = Vec::from_iter(texts.filter(|text| !text.is_empty()));
     let engine_start = texts.iter().position(|text| is_from_engine(text));
     let (printed, from_engine) = texts.split_at(engine_start.unwrap_or(texts.len()));
@@ -117,6 +119,28 @@ pub(super) fn cause(output: &str) -> &str {
     let cause = cause.or(printed.last());
     let cause = cause.or_else(|| from_engine.iter().rfind(|text| is_error(text)));
     cause.or(from_engine.last()).unwrap_or(&"no output")
+}
+
+/// Returns what a step printed before BuildKit reported its failure, as in `#7 0.912 text`. The report
+/// only repeats the last few of those lines, and sometimes none.
+fn buildkit_step_output<'a>(lines: &[&'a str]) -> Vec<&'a str> {
+    let numbered = lines.iter().filter(|line| line.starts_with('#'));
+    let numbered = numbered.filter_map(|line| line.split_once(' '));
+    let failure = numbered.clone().find(|(_, text)| text.starts_with("ERROR"));
+    let Some((failed_number, _)) = failure else {
+        return Vec::new();
+    };
+
+    let own = numbered.filter(|(number, _)| *number == failed_number);
+    let texts = own.map(|(_, text)| text);
+    texts.filter(|text| after_time(text).is_some()).collect()
+}
+
+/// Returns what follows BuildKit's timestamp, if a line starts with one.
+fn after_time(text: &str) -> Option<&str> {
+    let (time, rest) = text.split_once(' ').unwrap_or((text, ""));
+    let is_time = time.contains('.') && time.parse::<f64>().is_ok();
+    is_time.then_some(rest)
 }
 
 fn is_error(text: &str) -> bool {
@@ -143,8 +167,7 @@ fn without_decoration(line: &str) -> &str {
     match text.split_once(' ') {
         Some(("--->", rest)) if rest.starts_with("Removing") => rest,
         Some(("--->", _)) => "",
-        Some((time, rest)) if time.contains('.') && time.parse::<f64>().is_ok() => rest,
-        _ => text,
+        _ => after_time(text).unwrap_or(text),
     }
 }
 
@@ -227,6 +250,11 @@ mod tests {
             format!(
                 "#7 ERROR: process did not complete\n------\n > [3/9] RUN pip install x:\n\
                  0.912 {PIP_ERROR}\n------\nDockerfile:6\nERROR: failed to solve: exit code: 1"
+            ),
+            format!(
+                "#6 0.100 error: of another step\n#7 [3/9] RUN pip install x\n#7 0.912 {PIP_ERROR}\n\
+                 #7 ERROR: executor failed\n------\n > [3/9] RUN pip install x:\n------\n\
+                 executor failed running [/bin/sh -c pip install x]: exit code: 1"
             ),
         ] {
             assert_eq!(failed_step(&output), Some("RUN pip install x"), "{output}");

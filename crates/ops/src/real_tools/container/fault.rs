@@ -6,7 +6,7 @@ use backlings_judge::{Section, SectionKind};
 
 use crate::real_tools::stop::Stop;
 
-/// How many lines to keep from the end of a log. A server's last words can follow a long traceback.
+/// How many lines to keep from the end of a log. A long traceback can separate the error from the log's last line.
 pub(super) const LOG_LINES: usize = 100;
 
 /// A mistake of the learner's, as opposed to a problem with their machine.

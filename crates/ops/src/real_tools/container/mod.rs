@@ -1,6 +1,7 @@
 //! Builds a project's image, and runs it in a container or, in `cluster`, in a kind cluster.
 
 mod build_output;
+mod cleanup;
 mod client;
 pub(super) mod cluster;
 pub(super) mod engine;
@@ -15,6 +16,7 @@ mod stop_signal;
 
 pub(super) use fault::Fault;
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use backlings_base::text::and_list;
@@ -22,10 +24,10 @@ use backlings_course::{ContainerCheck, LabServer};
 
 use super::session::Session;
 use super::stop::Stop;
+use cleanup::with_cleanup;
 use image::{Image, ImageConfig};
 use lifecycle::Container;
 use scenario::Scenario;
-use settings::Settings;
 
 /// Checks the project in `dir` for `run --real`. Its service needs `servers`.
 pub(super) fn check(
@@ -56,10 +58,9 @@ pub(super) fn run(
     check: &ContainerCheck,
 ) -> Result<(), Stop> {
     with_image(session, dir, |session, container, image| {
-        let defaults = Settings::new(image, check).defaults;
-        let mut unset = Vec::from_iter(defaults.keys().map(String::as_str));
-        let volume = check.volume.as_deref();
-        unset.extend(volume.filter(|it| image.variable(it).is_none() && !unset.contains(it)));
+        let required = BTreeSet::from_iter(check.defaults.keys().chain(&check.volume));
+        let mut unset = Vec::from_iter(required.into_iter().map(String::as_str));
+        unset.retain(|name| image.variable(name).is_none());
         if !unset.is_empty() {
             return Err(Stop::from(Fault::new(format!(
                 "The image doesn't set {}. No manifest applies here, so use `ENV` in the \
@@ -81,20 +82,14 @@ fn with_image(
     let engine = engine::connect(session)?;
     session.report().tools.push(engine.program.clone());
 
-    // A run that was killed may have left them behind.
     let image = Image::of(&engine, session);
     let container = Container::of(&image);
-    container.remove_all();
-
-    let built = image.build(session, dir).and_then(|()| image.config());
-    let result = built.and_then(|config| work(session, &container, &config));
-
-    (session.on_step)("removing the container, its volume and the image");
-    session.report().notes.extend(container.remove_all());
-    if session.cancel.is_cancelled() {
-        return Err(Stop::Cancelled);
-    }
-    result
+    let what = "the container, its volume and the image";
+    let remove = || container.remove_all();
+    with_cleanup(session, what, remove, |session| {
+        image.build(session, dir)?;
+        work(session, &container, &image.config()?)
+    })
 }
 
 /// Returns the settings of the official course.

@@ -20,7 +20,7 @@ const NO_STATUS_LINE: &str = "Server did not provide a status line";
 /// The API on a port of 127.0.0.1.
 #[derive(Default)]
 pub(super) struct Api {
-    /// Each container or pod has another.
+    /// This changes when the container or the pod is replaced.
     pub(super) port: u16,
     /// The values that were saved from earlier responses.
     saved: BTreeMap<String, String>,

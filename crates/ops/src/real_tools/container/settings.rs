@@ -14,7 +14,7 @@ pub(super) struct Settings {
     /// Where to mount a volume. It is `None` if the image names no data directory.
     pub(super) data_dir: Option<String>,
     /// The course's defaults for the variables that the image doesn't set.
-    pub(super) defaults: BTreeMap<String, String>,
+    defaults: BTreeMap<String, String>,
     env: BTreeMap<String, String>,
     tmpfs: Vec<String>,
 }

@@ -13,6 +13,7 @@ use std::path::Path;
 
 use backlings_course::{ContainerCheck, File};
 
+use super::cleanup::with_cleanup;
 use super::image::Image;
 use crate::real_tools::session::Session;
 use crate::real_tools::stop::Stop;
@@ -32,29 +33,22 @@ pub(in crate::real_tools) fn run(
     let kubectl = Kubectl::connect(session, &cluster.commands)?;
     let image = Image::of(&cluster.engine, session);
 
-    let remove_all = || {
-        let mut notes = Vec::from_iter(kubectl.delete_namespaces_of(&image.owner));
-        notes.extend(cluster.unload(&image));
-        notes.extend(image.remove());
-        notes
-    };
-    // A run that was killed may have left them behind.
-    remove_all();
-
     let scenario = Scenario {
         cluster: &cluster,
         kubectl: &kubectl,
         image: &image,
         check,
     };
-    let result = scenario.run(session, dir, manifest);
 
-    (session.on_step)("removing the namespace and the image");
-    session.report().notes.extend(remove_all());
-    if session.cancel.is_cancelled() {
-        return Err(Stop::Cancelled);
-    }
-    result
+    let remove = || {
+        let mut notes = Vec::from_iter(kubectl.delete_namespaces_of(&image.owner));
+        notes.extend(cluster.unload(&image));
+        notes.extend(image.remove());
+        notes
+    };
+    with_cleanup(session, "the namespace and the image", remove, |session| {
+        scenario.run(session, dir, manifest)
+    })
 }
 
 /// Describes the course's cluster if it is ready, for `doctor`.

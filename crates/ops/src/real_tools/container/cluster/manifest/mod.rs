@@ -184,7 +184,14 @@ fn missing_secrets(pod: &Value, objects: &[Value], check: &ContainerCheck) -> Ve
     }
 
     secrets.retain(|name, _| !has(objects, "Secret", name));
-    let object = |(name, data)| json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": data});
+    let object = |(name, data)| {
+        json!({
+            "apiVersion": "v1",
+            "kind": "Secret",
+            "metadata": {"name": name},
+            "stringData": data,
+        })
+    };
     secrets.into_iter().map(object).collect()
 }
 
