@@ -21,6 +21,12 @@ const GLIBC_NEEDED: u32 = 34;
 const VALUED: &str = "o p mod tags ldflags gcflags asmflags installsuffix buildmode pgo run count";
 const PLAIN: &str = "a v x trimpath buildvcs modcacherw race cover short";
 
+/// The top-level directories of the standard library, and the pattern for all of it.
+const STANDARD_LIBRARY: &str = "std archive bufio bytes cmp compress container context crypto database \
+    debug embed encoding errors expvar flag fmt go hash html image index io iter log maps math mime net \
+    os path plugin reflect regexp runtime slices sort strconv strings structs sync syscall testing text \
+    time unicode unique unsafe weak";
+
 pub(super) fn go(shell: &mut Shell, words: &[&str]) -> Result<String> {
     read_settings(shell);
     if let ["env", name @ ("GOOS" | "GOARCH" | "GOPATH")] = words {
@@ -146,7 +152,8 @@ impl<'a> Flags<'a> {
         let modules = words.filter(|it| it.contains('/') && *it != module_path(manifest));
         let is_dependency = |name: &&str| {
             let has_package = |module: &str| module != "//" && path::below(module, name).is_some();
-            *name == "std" || modules.clone().any(has_package)
+            let directory = name.split('/').next().unwrap_or_default();
+            among(directory, STANDARD_LIBRARY) || modules.clone().any(has_package)
         };
         !self.packages.is_empty() && self.packages.iter().all(is_dependency)
     }

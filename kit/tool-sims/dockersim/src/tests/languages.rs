@@ -121,6 +121,7 @@ fn a_go_binary_needs_a_c_library_only_with_cgo() {
 fn go_needs_a_recent_toolchain_and_its_requirements() {
     for (base, build) in [
         ("1.24.1-alpine", "go mod tidy && go install"),
+        ("1-alpine", "go build net/http log && go install"),
         ("1.22-alpine", "GOTOOLCHAIN=auto go install"),
         (
             "1",
