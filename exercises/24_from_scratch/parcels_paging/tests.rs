@@ -809,8 +809,8 @@ fn finally_a_real_outage_pages_and_resolves() {
 
     let wait_for_pager = |expected: &str, outcome: Outcome, is_awaited: fn(&Delivery) -> bool| {
         eventually_within(LIVE_PATIENCE, expected, || {
-            outcome.provoke(&system, &parcel);
-            Found.provoke(&system, &parcel);
+            outcome.call(&system, &parcel);
+            Found.call(&system, &parcel);
 
             let mut deliveries = stack.prometheus.network.deliveries().into_iter();
             let latest = deliveries.rfind(|it| it.url == PAGER && it.alert.name() == ERROR_RATE);

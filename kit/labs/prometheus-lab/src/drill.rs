@@ -5,6 +5,7 @@ use std::net::SocketAddr;
 
 use sim_common::yaml;
 
+use crate::network::describe_outage;
 use crate::serve::{LogTail, pager};
 use crate::time::{Seconds, Speed};
 use crate::{AlertmanagerConfig, RuleFile, Stack};
@@ -109,8 +110,7 @@ impl Drill {
         for (name, was_active) in &mut self.outages {
             let is_active = self.stack.prometheus.network.has_outage(name);
             if is_active != *was_active {
-                let verb = if is_active { "started" } else { "ended" };
-                println!("controls   | The outage `{name}` has {verb}.");
+                println!("controls   | {}", describe_outage(name, is_active));
                 *was_active = is_active;
             }
         }

@@ -253,9 +253,14 @@ impl Network {
 
         let is_active = method == "PUT";
         self.set_outage(name, is_active);
-        let verb = if is_active { "started" } else { "ended" };
-        Response::ok(format!("The outage `{name}` has {verb}.\n"))
+        Response::ok(describe_outage(name, is_active) + "\n")
     }
+}
+
+/// Says that an outage has just started or ended.
+pub(crate) fn describe_outage(name: &str, is_active: bool) -> String {
+    let verb = if is_active { "started" } else { "ended" };
+    format!("The outage `{name}` has {verb}.")
 }
 
 /// Returns the host with its port, and the path.

@@ -1,21 +1,16 @@
 //! Evaluates rules with `promtool test rules`, whose clock is simulated.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 use std::{fmt, iter};
 
 use serde_json::{Value, json};
 use sim_common::yaml;
-use subprocess::Wait;
 
 use crate::rule_file::{self, RuleFile};
 use crate::time::{self, Seconds, format_duration};
 use crate::{Alert, tools};
 
 const FIRING_ALERTS: &str = r#"sum without (alertstate) (ALERTS{alertstate="firing"})"#;
-
-/// How long a replay is announced to take at most. It isn't enforced, because promtool always ends.
-const USUAL_LIMIT: Duration = Duration::from_secs(50);
 
 /// The labels and the value of each series that a query returns, by the time of the query.
 type Results = BTreeMap<Seconds, Vec<(Alert, f64)>>;
@@ -134,7 +129,7 @@ impl RuleFile {
         let promtool = tools::promtool();
         tools::write(&promtool, rule_file::FILE, &self.text);
         tools::write(&promtool, "test.yml", &test.to_string());
-        let _wait = Wait::begin("promtool to evaluate your rules", USUAL_LIMIT);
+        tool_runner::announce("promtool test rules");
         let output = promtool.run(&["test", "rules", "test.yml"]);
 
         let results = parse_results(&output.stderr);

@@ -137,7 +137,7 @@ impl Endpoint {
         counts: &[&str],
     ) -> Change {
         let before = self.scrape();
-        outcome.provoke(system, parcel);
+        outcome.call(system, parcel);
 
         for series in counts {
             let expected = format!(

@@ -71,7 +71,7 @@ impl Outcome {
 
     /// Makes exactly one call, and waits for its end. `parcel` is the ID of an existing parcel.
     #[track_caller]
-    pub fn provoke(self, system: &System, parcel: &str) {
+    pub fn call(self, system: &System, parcel: &str) {
         let client = &system.client;
         let expected = format!("{} must end with {}", self.method(), self.code());
         let expect_code = |actual: parcels_tests::Status| {

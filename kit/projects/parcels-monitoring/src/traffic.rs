@@ -31,7 +31,7 @@ impl Traffic {
 
     pub(crate) fn send(&self, count: u32, outcome: Outcome) {
         for _ in 0..count {
-            outcome.provoke(&self.system, &self.parcel);
+            outcome.call(&self.system, &self.parcel);
         }
     }
 }
