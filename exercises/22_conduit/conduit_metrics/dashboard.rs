@@ -2,21 +2,17 @@
 //!
 //! Each round of requests is followed by a scrape, and counts as one scrape interval.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
 use std::time::{Instant, SystemTime};
-use std::{env, fs};
 
 use conduit_api::{Authenticate, User, create_article, register};
 use conduit_system::{moderator, new_comment, notifier, replica, verdict, worker};
 use fault_injection::fake::Reply;
 use http_tests::{Database, Launch, Service, Value, concurrently, json};
-use promsim::{Labels, NAME, Page, Query, Store};
+use promsim::evidence::{self, Graphs, Unit};
+use promsim::{NAME, Page, Store};
 use seeded::Rng;
 
-use crate::scrape::{
-    ERROR_ALERT, RULE_FILE, SCRAPE_SECONDS, metric_type, read_rules, scrape, with_target,
-};
+use crate::scrape::{ERROR_ALERT, RULE_FILE, SCRAPE_SECONDS, read_rules, scrape, with_target};
 
 const SCRAPES: u64 = 25 * 60 / SCRAPE_SECONDS + 1;
 
@@ -25,38 +21,36 @@ const NOTIFIER_OUTAGE: [u64; 2] = [3, 6];
 const MODERATOR_OUTAGE: [u64; 2] = [9, 19];
 
 /// The title, unit and query of each graph.
-const PANELS: [[&str; 3]; 5] = [
-    [
+const PANELS: [(&str, Unit, &str); 5] = [
+    (
         "Requests by status",
-        "per_second",
+        Unit::PerSecond,
         "sum by (status) (rate(http_requests_total[2m]))",
-    ],
-    [
+    ),
+    (
         "Error ratio",
-        "ratio",
+        Unit::Ratio,
         "(sum(rate(http_requests_total{status=~'5..'}[2m])) or vector(0)) \
             / sum(rate(http_requests_total[2m]))",
-    ],
-    [
+    ),
+    (
         "Latency (p50)",
-        "seconds",
+        Unit::Seconds,
         "histogram_quantile(0.5, sum by (le) (rate(http_request_duration_seconds_bucket[2m])))",
-    ],
-    [
+    ),
+    (
         "Latency (p99) by method",
-        "seconds",
+        Unit::Seconds,
         "histogram_quantile(0.99, sum by (le, method) (rate(http_request_duration_seconds_bucket[2m])))",
-    ],
-    [
+    ),
+    (
         "Outbox backlog",
-        "number",
+        Unit::Number,
         "max(outbox_pending_notifications)",
-    ],
+    ),
 ];
 
 pub fn collect() {
-    let dir = env::var_os("BACKLINGS_EVIDENCE_DIR").map(PathBuf::from);
-    let dir = dir.expect("run `backlings inspect conduit_metrics` to collect the evidence");
     let (database, moderator, notifier) = (Database::create(), moderator(), notifier());
     let api = |name| {
         replica(&database, name)
@@ -99,7 +93,15 @@ pub fn collect() {
 
     // This comes first, because recording rules add series to the store.
     let alert = alert(&mut store);
-    let panel = |[title, unit, query]: [&str; 3]| graph(&store, title, unit, query);
+    let graphs = Graphs {
+        store: &store,
+        period: 0..=(SCRAPES - 1) * SCRAPE_SECONDS * 1000,
+        step: SCRAPE_SECONDS * 1000,
+    };
+    let panels = PANELS.map(|(title, unit, query)| graphs.learner_panel(title, unit, query));
+    let series = page.samples.iter().map(|(labels, _)| labels);
+    let types = series.map(|labels| (labels, page.type_of(&labels[NAME])));
+
     let now = SystemTime::UNIX_EPOCH
         .elapsed()
         .unwrap_or_default()
@@ -113,24 +115,23 @@ pub fn collect() {
         "service": "conduit",
         "start": now / 60 * 60 - (SCRAPES - 1) * SCRAPE_SECONDS,
         "step_seconds": SCRAPE_SECONDS,
+        "points": SCRAPES,
         "alert": alert,
         "objectives": objectives(outcomes),
         "changes": changes.concat(),
-        "panels": PANELS.map(panel),
-        "metrics": catalog(&page),
+        "panels": panels,
+        "metrics": evidence::catalog(types),
     });
-    if let Ok(query) = env::var("BACKLINGS_PROMQL") {
-        dashboard["query"] = panel([&query, "number", &query]);
+    if let Some(query) = evidence::requested_query() {
+        dashboard["query"] = graphs.query_result(&query);
     }
-    for (name, text) in [
+
+    evidence::write([
         ("dashboard.json", dashboard.to_string()),
         ("metrics.prom", replicas[0].get("/metrics").send().text()),
         ("logs.jsonl", logs(&processes)),
         ("traces.jsonl", String::new()),
-    ] {
-        fs::write(dir.join(name), text)
-            .unwrap_or_else(|error| panic!("could not write {name}: {error}"));
-    }
+    ]);
 }
 
 /// What a client saw of one request.
@@ -232,46 +233,6 @@ fn expression(rule_file: &str) -> Option<String> {
         .flatten();
     let expression = rules.find(|rule| rule["alert"] == ERROR_ALERT)?["expr"].as_str()?;
     Some(Vec::from_iter(expression.split_whitespace()).join(" "))
-}
-
-/// Evaluates a query after every scrape. Returns a panel or an error.
-fn graph(store: &Store, title: &str, unit: &str, query: &str) -> Value {
-    let mut series = BTreeMap::<Labels, _>::new();
-    let result = Query::parse(query).and_then(|query| {
-        for scrape in 0..SCRAPES {
-            for (labels, value) in query.eval(store, scrape * SCRAPE_SECONDS * 1000)? {
-                let values = series.entry(labels).or_insert(vec![None; SCRAPES as usize]);
-                values[scrape as usize] = Some(value);
-            }
-        }
-        Ok(())
-    });
-    if let Err(error) = result {
-        return json!({"error": error.to_string()});
-    }
-    let series = series.iter().map(|(labels, values)| {
-        let name = if labels.is_empty() {
-            "value".into()
-        } else {
-            promsim::show(labels)
-        };
-        json!({"name": name, "values": values})
-    });
-    json!({"title": title, "unit": unit, "query": query, "series": Value::from_iter(series)})
-}
-
-/// Lists one replica's metrics with their types, label names and numbers of series.
-fn catalog(page: &Page) -> Value {
-    let mut metrics = BTreeMap::<_, Vec<&Labels>>::new();
-    for (labels, _) in &page.samples {
-        metrics.entry(&labels[NAME]).or_default().push(labels);
-    }
-    let describe = |(name, series): (&String, Vec<&Labels>)| {
-        let labels = series.iter().flat_map(|labels| labels.keys());
-        let labels = BTreeSet::from_iter(labels.filter(|label| *label != NAME));
-        json!({"name": name, "type": metric_type(page, name), "labels": labels, "series": series.len()})
-    };
-    metrics.into_iter().map(describe).collect()
 }
 
 /// Returns each process's log as JSON lines, with the field `process` added.

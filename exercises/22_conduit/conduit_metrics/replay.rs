@@ -9,9 +9,7 @@ use conduit_system::{moderator, new_comment};
 use http_tests::Launch;
 use promsim::{Labels, NAME, Page, Store, Vector};
 
-use crate::scrape::{
-    RULE_FILE, SCRAPE_SECONDS, changes, metric_type, read_rules, scrape_after, with_target,
-};
+use crate::scrape::{RULE_FILE, SCRAPE_SECONDS, changes, read_rules, scrape_after, with_target};
 
 /// The largest backlog that must not alert.
 pub const BACKLOG_LIMIT: usize = 10;
@@ -224,7 +222,5 @@ impl Recording {
 /// Separates the samples that only ever increase from the others.
 fn partition(page: &Page) -> (Vector, Vector) {
     let samples = page.samples.iter().cloned();
-    samples.partition(|(labels, _)| {
-        matches!(metric_type(page, &labels[NAME]), "counter" | "histogram")
-    })
+    samples.partition(|(labels, _)| matches!(page.type_of(&labels[NAME]), "counter" | "histogram"))
 }

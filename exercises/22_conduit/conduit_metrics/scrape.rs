@@ -3,9 +3,7 @@
 use std::{fs, io};
 
 use http_tests::{PATIENCE, Response, Service, poll};
-use promsim::{Error, Labels, NAME, Page, Rules, Vector};
-
-use crate::openmetrics;
+use promsim::{Error, Labels, NAME, Page, Rules, Vector, openmetrics};
 
 pub const REQUESTS: &str = "http_requests_total";
 pub const DURATION: &str = "http_request_duration_seconds";
@@ -88,13 +86,6 @@ pub fn changes(before: &[(Labels, f64)], after: &[(Labels, f64)]) -> Vector {
         .iter()
         .map(|(labels, value)| (labels.clone(), value - old(labels)));
     all.filter(|(_, change)| *change != 0.0).collect()
-}
-
-/// Returns the type of the metric that a sample belongs to.
-pub fn metric_type<'a>(page: &'a Page, name: &str) -> &'a str {
-    let base = name.rsplit_once('_').map_or(name, |(base, _)| base);
-    let declared = page.types.get(name).or(page.types.get(base));
-    declared.map_or("untyped", String::as_str)
 }
 
 /// Returns a series' labels along with those that Prometheus adds to it.

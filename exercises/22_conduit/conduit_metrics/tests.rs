@@ -1,5 +1,4 @@
 mod dashboard;
-mod openmetrics;
 mod replay;
 mod scrape;
 
