@@ -104,13 +104,12 @@ fn assert_cleaned_up(calls: &str) {
 #[test]
 fn a_stage_that_has_passed_reruns_no_earlier_stage_before_the_build() {
     let project = project_that_checks("two");
-    install_engine(&project, "docker", "");
+    let engine = "case $1 in context) echo unix:///fake.sock;; build) exit 1;; esac";
+    install(&project, "docker", "28.0.0", engine);
     let run = |args: &[&str]| -> Value {
         let args = [&["run", "two", "--format=json"], args].concat();
-        let output = with_scripts(&project, &args)
-            .env("HOME", project.path())
-            .output();
-        serde_json::from_slice(&output.unwrap().stdout).unwrap()
+        let output = with_scripts(&project, &args).output().unwrap();
+        serde_json::from_slice(&output.stdout).unwrap()
     };
     project.succeed(&["reset", "one", "--language", "sh"]);
     write(&project.own("Dockerfile"), "FROM scratch\n");
@@ -121,7 +120,7 @@ fn a_stage_that_has_passed_reruns_no_earlier_stage_before_the_build() {
     let report = run(&["--real"]);
     assert_eq!(report["verdict"], "passed", "{report:#}");
     assert_eq!(report["recorded"], false);
-    assert_has(&calls(&project), "docker build");
+    assert_has(&report["real"].to_string(), "docker build");
     assert_eq!(run(&[])["verdict"], "tests_failed");
 }
 

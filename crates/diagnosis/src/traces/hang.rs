@@ -28,7 +28,7 @@ pub(super) enum Activity {
     /// Waiting for room in a channel or a queue.
     Sending,
     Running,
-    /// Being loaded by an application server.
+    /// Importing a library, or being loaded by an application server.
     Loading,
 }
 

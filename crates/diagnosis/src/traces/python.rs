@@ -240,15 +240,20 @@ fn stack<'a>(block: &[&str], code: &LearnerCode<'a>, cpu: CpuUse) -> Stack<'a> {
 }
 
 fn known_activity(calls: &[Call<'_>], lines: &[SourceLine<'_>]) -> Option<Activity> {
-    if calls.iter().any(|call| call.function == "load_wsgi") {
+    let statement = lines.first().and_then(|line| {
+        let index = line.number.checked_sub(1)?;
+        parse(line.file).lines().nth(index)
+    });
+
+    let is_importing = statement.is_some_and(|it| is_import(it.without_strings()));
+    if is_importing || calls.iter().any(|call| call.function == "load_wsgi") {
         return Some(Activity::Loading);
     }
     if let Some(activity) = calls.first()?.activity() {
         return Some(activity);
     }
 
-    let line = lines.first()?;
-    let statement = parse(line.file).lines().nth(line.number.checked_sub(1)?)?;
+    let statement = statement?;
     if enters_lock(statement.without_strings()) {
         return Some(Activity::Locking);
     }
@@ -256,6 +261,10 @@ fn known_activity(calls: &[Call<'_>], lines: &[SourceLine<'_>]) -> Option<Activi
     let has_any = |calls: &str| calls.split(' ').any(|call| statement.contains(call));
     let (activity, _) = BLOCKING_CALLS.iter().find(|(_, calls)| has_any(calls))?;
     Some(*activity)
+}
+
+fn is_import(statement: &str) -> bool {
+    statement.starts_with("import ") || statement.starts_with("from ")
 }
 
 /// Returns whether a `with` statement names a lock, or calls nothing that could block instead.

@@ -134,6 +134,8 @@ fn only_a_whole_call_says_what_a_line_of_python_waits_for() {
         ("with open(block) as file: spin()", "infinite loop"),
         ("while sock.recv(1) != b'.': pass", "keeps reading"),
         ("with self.lock_for(name):", "a lock"),
+        ("import grpc", "still loading"),
+        ("from grpc import aio", "still loading"),
     ] {
         let files = [File::new("a.py", line)];
         let code = LearnerCode::new(Path::new("/app"), "projects/chat", &files);

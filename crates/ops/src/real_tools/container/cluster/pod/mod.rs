@@ -309,8 +309,11 @@ impl Warning {
     }
 
     fn describe(&self) -> String {
-        // The scheduler goes on to say why evicting other pods wouldn't help.
-        let message = self.message.split(" preemption:").next();
-        format!("{}: {}", self.reason, message.unwrap_or_default())
+        // After its first sentence, the scheduler only says why each of its remedies wouldn't help.
+        let message = match self.message.split_once(". ") {
+            Some((first, _)) if self.reason == "FailedScheduling" => first,
+            _ => &self.message,
+        };
+        format!("{}: {message}", self.reason)
     }
 }

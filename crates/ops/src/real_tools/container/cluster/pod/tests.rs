@@ -105,6 +105,13 @@ fn a_failed_pull_is_only_a_fault_if_the_manifest_caused_it() {
 }
 
 #[test]
+fn only_the_schedulers_first_sentence_is_shown() {
+    let message = "1 Insufficient cpu. no new claims to deallocate, preemption: not helpful.";
+    let (text, _) = fault(warned("FailedScheduling", message).problem());
+    assert!(text.ends_with(": 1 Insufficient cpu"), "{text}");
+}
+
+#[test]
 fn a_warning_that_waiting_wont_resolve_ends_the_wait() {
     for (reason, message) in [
         ("FailedScheduling", "1 Insufficient cpu."),
