@@ -76,7 +76,7 @@ time, week by week. To begin, [run backlings](../README.md). It copies the exerc
 ## Roadmaps
 
 Each roadmap continues the one before it, and you can start with any of them. A *step* is an exercise, or one part of a long one.
-Your own total leaves out the steps that need [a server](../docs/labs.md) until you install it.
+A step that needs [a server](../docs/labs.md) is skipped until you install it.
 
 | Roadmap | Experience | Goal | Steps |
 | --- | --- | --- | ---: |

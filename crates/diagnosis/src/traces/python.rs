@@ -245,7 +245,9 @@ fn known_activity(calls: &[Call<'_>], lines: &[SourceLine<'_>]) -> Option<Activi
         parse(line.file).lines().nth(index)
     });
 
-    let is_importing = statement.is_some_and(|it| is_import(it.without_strings()));
+    let is_importing = statement
+        .as_ref()
+        .is_some_and(|it| is_import(it.without_strings()));
     if is_importing || calls.iter().any(|call| call.function == "load_wsgi") {
         return Some(Activity::Loading);
     }
