@@ -82,7 +82,7 @@ pub fn walk(
     let mut exercises = course.exercises_in_order(&walk_options.roadmap);
     // The warm-up comes first.
     exercises.sort_by_key(|exercise| !course.is_warm_up(exercise));
-    exercises.retain(|exercise| !exercise.runs_on_request() && unavailable(exercise).is_none());
+    exercises.retain(|exercise| exercise.has_solution() && unavailable(exercise).is_none());
 
     let options = InitOptions::for_roadmap(&walk_options.roadmap);
     let temp_dir = tempfile::TempDir::with_prefix("backlings-walk-")?;

@@ -110,9 +110,10 @@ pub fn after_pass(context: &Context, exercise: &Exercise, style: &Style) -> Vec<
         }
     };
     if let Some(ending) = ending {
-        let advice = match exercise.runtime() {
-            Some(_) => format!("`backlings solution {name} --answer` shows {ending}."),
-            None => format!("`backlings solution {name}` ends with {ending}."),
+        let advice = if exercise.has_solution() {
+            format!("`backlings solution {name}` ends with {ending}.")
+        } else {
+            format!("`backlings solution {name} --answer` shows {ending}.")
         };
         lines.extend([String::new(), invocation::message(&advice).into_owned()]);
     }

@@ -84,7 +84,7 @@ fn check_options(
     }
 
     let mut language = None;
-    if exercise.edits_project() && exercise.runtime().is_none() {
+    if exercise.edits_project() && exercise.has_solution() {
         language = Some(stage::language(context, exercise, options)?);
     }
     if options.take {

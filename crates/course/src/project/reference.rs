@@ -134,8 +134,7 @@ impl Course {
         language: Language,
     ) -> Result<Vec<File>, CourseError> {
         let mut files = self.reference_before(stage, language)?;
-        // A stage with a runtime only runs what the earlier ones have built.
-        if stage.runtime().is_none() {
+        if stage.has_solution() {
             self.apply(&Self::changes_path(stage, language), &mut files)?;
         }
         Ok(files)

@@ -166,8 +166,7 @@ fn targets(
     inputs: Option<Inputs>,
     check_shadowing: bool,
 ) -> Result<Vec<Target>, CourseError> {
-    // It has no tests, reference or wrong answers of its own.
-    if exercise.runs_on_request() {
+    if !exercise.has_solution() {
         return Ok(Vec::new());
     }
 

@@ -408,7 +408,7 @@ fn describe_variant(exercise: &Exercise) -> Option<String> {
 }
 
 /// A lab that has no server gets only the static checks, and its records are left as they are. A
-/// stage that runs on request has nothing to judge, so it needs no programs here.
+/// stage without a solution has nothing to judge, so it needs no programs here.
 fn can_run(exercise: &Exercise) -> bool {
-    exercise.runs_on_request() || unavailable(exercise).is_none()
+    !exercise.has_solution() || unavailable(exercise).is_none()
 }

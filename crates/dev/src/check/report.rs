@@ -160,8 +160,7 @@ impl Checker<'_> {
         let results = check.results.values();
         findings.extend(results.flat_map(|result| result.findings.clone()));
         if options.scope == Scope::Records {
-            // Nothing is judged for a stage that runs on request, so it has no record.
-            if !exercise.runs_on_request() {
+            if exercise.has_solution() {
                 findings.extend(record_finding(check));
             }
         } else if let Some(failures) = expected_failures

@@ -35,7 +35,7 @@ fn solution_files(
     reference: Option<Language>,
 ) -> anyhow::Result<Vec<File>> {
     let mut files = match reference {
-        Some(_) if exercise.runtime().is_some() => Vec::new(),
+        Some(_) if !exercise.has_solution() => Vec::new(),
         Some(language) => {
             let name = format!("{}.diff", language.name());
             vec![File::new(name, course.changes(exercise, language)?)]

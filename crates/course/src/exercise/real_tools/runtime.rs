@@ -84,4 +84,10 @@ impl Exercise {
     pub fn runs_on_request(&self) -> bool {
         self.runtime().is_some()
     }
+
+    /// Returns whether there is a solution, and so wrong answers and a verification record too. A stage
+    /// with a runtime only runs what the earlier ones have built.
+    pub fn has_solution(&self) -> bool {
+        self.runtime().is_none()
+    }
 }

@@ -261,7 +261,7 @@ fn wrong_answers(course: &Course, exercise: &Exercise) -> Vec<Finding> {
 }
 
 fn min_wrong_answers(course: &Course, exercise: &Exercise) -> usize {
-    if exercise.runs_on_request() {
+    if !exercise.has_solution() {
         0
     } else if exercise.ticket().is_some() {
         MIN_WRONG_FIXES

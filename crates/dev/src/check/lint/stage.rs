@@ -199,7 +199,7 @@ fn stage_diffs(course: &Course, stage: &Exercise, project: &Project) -> Diffs {
         }
         let may_have_reference =
             language == project.default_language() || course.has_reference(stage, language);
-        if may_have_reference && stage.runtime().is_none() {
+        if may_have_reference && stage.has_solution() {
             diffs
                 .in_solution_dir
                 .push(format!("{}.diff", language.name()));
