@@ -193,7 +193,7 @@ DEEP_TESTS = (
         uses=("*/promsim/src/evidence/*", "crates/ui/src/dashboard/*"),
     ),
     DeepTest(
-        "deep_paging_drill",
+        "deep_paging",
         owns=("kit/projects/parcels-monitoring/*", "*/prometheus-lab/src/drill.rs"),
         uses=("kit/labs/prometheus-lab/*", "kit/projects/parcels-tests/*", "*/serve/lab.rs"),
     ),

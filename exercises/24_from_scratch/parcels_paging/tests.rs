@@ -3,7 +3,6 @@ mod scenarios;
 use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
-use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use parcels_monitoring::Outcome::{
@@ -17,8 +16,8 @@ use parcels_monitoring::{
 use parcels_tests::proto::Route;
 use parcels_tests::proto::ScanStatus::PickedUp;
 use parcels_tests::{
-    Code, Shared, Signal, System, check, create, estimate, eventually_within, fail, get, health,
-    note, scan, unique_id, wait,
+    Code, Signal, System, check, create, estimate, eventually_within, fail, get, health, note,
+    scan, unique_id, wait,
 };
 use prometheus_lab::{
     Alert, Alertmanager, Delivery, HOUR, MINUTE, Seconds, Speed, Stack, Timing, format_duration,
@@ -44,13 +43,6 @@ const SLI_PHASE: Seconds = 7 * MINUTE;
 
 /// Correct rules are certain to page and to resolve, so this is generous.
 const LIVE_PATIENCE: Duration = Duration::from_secs(50);
-
-/// The shared system's endpoint.
-static METRICS: LazyLock<Endpoint> = LazyLock::new(Endpoint::reserve);
-
-fn system() -> Shared {
-    System::shared(|| System::with_env(METRICS.env()))
-}
 
 /// Checks that a call has added 1 to one series of the counter, which has the right labels.
 #[track_caller]
@@ -103,7 +95,7 @@ fn expect_type(page: &Page, metric: &str, wanted: &str) {
 
 #[test]
 fn calls_are_counted_by_method_and_code() {
-    let system = system();
+    let (system, endpoint) = Endpoint::shared();
     let outcomes = [
         Found,
         Found,
@@ -116,20 +108,20 @@ fn calls_are_counted_by_method_and_code() {
         RoutingDown,
         RoutingSlow,
     ];
-    expect_each_counted(&METRICS, &system, &outcomes);
+    expect_each_counted(&endpoint, &system, &outcomes);
 
-    let parcel = METRICS.new_parcel(&system, &[CALLS]);
-    let before = METRICS.scrape();
+    let parcel = endpoint.new_parcel(&system, &[CALLS]);
+    let before = endpoint.scrape();
     system.client.send(scan(&parcel, PickedUp, "Kiel")).ok();
-    let after = METRICS.wait_for_growth(&before, CALLS, 1, "RecordScan must be counted");
+    let after = endpoint.wait_for_growth(&before, CALLS, 1, "RecordScan must be counted");
     expect_counted(&Change::between(&before, &after), "RecordScan", Found);
     expect_type(&after, CALLS, "counter");
 }
 
 #[test]
 fn the_metrics_port_is_optional_and_on_the_same_host() {
-    let system = system();
-    METRICS.scrape();
+    let (system, endpoint) = Endpoint::shared();
+    endpoint.scrape();
     for address in system.service.process().listeners().unwrap_or_default() {
         check(
             address.ip().to_canonical().is_loopback(),
@@ -173,20 +165,21 @@ fn a_denied_call_is_counted() {
 
 #[test]
 fn a_canceled_call_is_counted() {
-    expect_each_counted(&METRICS, &system(), &[Canceled, Found]);
+    let (system, endpoint) = Endpoint::shared();
+    expect_each_counted(&endpoint, &system, &[Canceled, Found]);
 }
 
 #[test]
 fn a_health_check_is_not_counted() {
-    let system = system();
-    let parcel = METRICS.new_parcel(&system, &[CALLS]);
-    let before = METRICS.scrape();
+    let (system, endpoint) = Endpoint::shared();
+    let parcel = endpoint.new_parcel(&system, &[CALLS]);
+    let before = endpoint.scrape();
 
     system.client.send(health("")).ok();
     system.client.send(health("parcels.v1.Tracking")).ok();
-    METRICS.measure(&system, &parcel, Found, &[CALLS]);
+    endpoint.measure(&system, &parcel, Found, &[CALLS]);
 
-    let changes = Change::between(&before, &METRICS.scrape()).of(CALLS);
+    let changes = Change::between(&before, &endpoint.scrape()).of(CALLS);
     check(
         matches!(changes.as_slice(), [(_, 1.0)]),
         "health checks must not be counted",
@@ -223,10 +216,10 @@ fn a_duration_is_in_seconds_and_includes_the_routing_service() {
     /// A service may round its durations to milliseconds.
     const ROUNDING: f64 = 0.002;
 
-    let system = system();
+    let (system, endpoint) = Endpoint::shared();
     let counts = [CALLS, DURATION_COUNT];
-    let parcel = METRICS.new_parcel(&system, &counts);
-    let before = METRICS.scrape();
+    let parcel = endpoint.new_parcel(&system, &counts);
+    let before = endpoint.scrape();
 
     let sent = Instant::now();
     let call = system.client.send(estimate(&parcel));
@@ -234,7 +227,7 @@ fn a_duration_is_in_seconds_and_includes_the_routing_service() {
     let arrived = Instant::now();
     // Other calls begin and end meanwhile, and must not disturb this one's clock.
     wait("other calls must go on", || {
-        METRICS.measure(&system, &parcel, Found, &counts);
+        endpoint.measure(&system, &parcel, Found, &counts);
         (arrived.elapsed() >= HOLD).then_some(())
     });
     let at_least = arrived.elapsed().as_secs_f64() - ROUNDING;
@@ -242,9 +235,9 @@ fn a_duration_is_in_seconds_and_includes_the_routing_service() {
     call.ok();
 
     let series = |suffix| format!("{DURATION}_{suffix}{{grpc_method=\"EstimateDelivery\"}}");
-    METRICS.wait_for_growth(&before, &series("count"), 1, "an estimate must be timed");
+    endpoint.wait_for_growth(&before, &series("count"), 1, "an estimate must be timed");
     let total = |page: &Page| page.sum(&series("sum")).unwrap_or(0.0);
-    let observed = total(&METRICS.scrape()) - total(&before);
+    let observed = total(&endpoint.scrape()) - total(&before);
     let at_most = sent.elapsed().as_secs_f64() + ROUNDING;
     check(
         (at_least..=at_most).contains(&observed),
@@ -255,9 +248,9 @@ fn a_duration_is_in_seconds_and_includes_the_routing_service() {
 
 #[test]
 fn the_buckets_cover_fast_and_slow_calls() {
-    let system = system();
-    METRICS.new_parcel(&system, &[CALLS, DURATION_COUNT]);
-    let page = METRICS.scrape();
+    let (system, endpoint) = Endpoint::shared();
+    endpoint.new_parcel(&system, &[CALLS, DURATION_COUNT]);
+    let page = endpoint.scrape();
     expect_type(&page, DURATION, "histogram");
 
     let buckets = page

@@ -1,10 +1,12 @@
 //! Scrapes the service's `/metrics`.
 
+use std::collections::BTreeMap;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::sync::{Arc, Mutex};
 
-use parcels_tests::{Env, Pki, Port, ROUTING, Routing, System, check, eventually, fail};
+use parcels_tests::{Env, Pki, Port, ROUTING, Routing, Shared, System, check, eventually, fail};
 use promsim::{Labels, NAME, Page, Vector, openmetrics};
-use subprocess::PATIENCE;
+use subprocess::{PATIENCE, lock};
 
 use crate::Outcome;
 
@@ -31,6 +33,21 @@ impl Endpoint {
             port: reservation.number(),
             _reservation: reservation,
         }
+    }
+
+    /// Waits for this test's turn with a shared system, and returns that with its endpoint.
+    pub fn shared() -> (Shared, Arc<Self>) {
+        // While a test is stalled, the others start more systems, and each needs a port of its own.
+        static ENDPOINTS: Mutex<BTreeMap<SocketAddr, Arc<Endpoint>>> = Mutex::new(BTreeMap::new());
+
+        let system = System::shared(|| {
+            let endpoint = Self::reserve();
+            let system = System::with_env(endpoint.env());
+            lock(&ENDPOINTS).insert(address_of(&system), Arc::new(endpoint));
+            system
+        });
+        let endpoint = lock(&ENDPOINTS)[&address_of(&system)].clone();
+        (system, endpoint)
     }
 
     /// Prefers the port after the service's own, which stays the same when `serve` restarts.
@@ -170,6 +187,10 @@ impl Change {
         let named = self.0.iter().filter(|(labels, _)| labels[NAME] == name);
         named.cloned().collect()
     }
+}
+
+fn address_of(system: &System) -> SocketAddr {
+    system.service.process().address()
 }
 
 /// Lists changes for a report, one on each line.

@@ -101,6 +101,19 @@ fn deep_paging_drill_pages_for_an_outage_and_resolves() {
 
 #[test]
 #[ignore = "needs outside tools"]
+fn deep_paging_tests_that_wait_at_once_use_different_ports() {
+    let project = workspace_after("parcels_tracing");
+    project.succeed(&["solution", STAGE, "--spoil", "--part", "--take"]);
+
+    let output = with_servers(&project, &["run", STAGE]).output().unwrap();
+
+    let text = stdout(&output) + &stderr(&output);
+    assert_has(&text, "grpc_server_handling_seconds_count must count");
+    assert!(!text.contains("already in use"), "{text}");
+}
+
+#[test]
+#[ignore = "needs outside tools"]
 fn deep_paging_drill_runs_before_the_stage_is_done() {
     let project = workspace_after("parcels_tracing");
     let output = with_servers(&project, &["inspect", STAGE]).output();
