@@ -402,6 +402,16 @@ fn the_sli_is_a_share_of_all_calls() {
 }
 
 #[test]
+fn the_sli_leaves_out_other_jobs() {
+    let scenario = Scenario::new("another service is healthy")
+        .with_other_service()
+        .all(SLI_PHASE, Replica::with(100, 20, RoutingDown));
+
+    let about = "20% of your calls fail, and another job has the same metrics without failures";
+    expect_sli(&scenario, &[(about.into(), near(0.2))]);
+}
+
+#[test]
 fn the_sli_covers_5_minutes_and_survives_a_restart() {
     let failing = || Replica::with(100, 20, RoutingDown);
     let scenario = Scenario::new("a replica restarts during an outage")

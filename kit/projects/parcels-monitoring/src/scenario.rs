@@ -93,6 +93,7 @@ pub struct Scenario {
     pub(crate) about: &'static str,
     pub(crate) phases: Vec<Phase>,
     is_other_job_down: bool,
+    has_other_service: bool,
 }
 
 impl Scenario {
@@ -102,6 +103,7 @@ impl Scenario {
             about,
             phases: Vec::new(),
             is_other_job_down: false,
+            has_other_service: false,
         }
     }
 
@@ -119,6 +121,12 @@ impl Scenario {
     /// Takes down a target that has nothing to do with the service, during all phases.
     pub fn with_other_job_down(mut self) -> Self {
         self.is_other_job_down = true;
+        self
+    }
+
+    /// Adds another job, which is a healthy gRPC service with the same metrics.
+    pub fn with_other_service(mut self) -> Self {
+        self.has_other_service = true;
         self
     }
 
@@ -141,16 +149,22 @@ impl Scenario {
         let mut history = History::new(self.end() + RECOVERY, INTERVAL, INTERVAL);
         let times = Vec::from_iter(history.scrape_times());
 
-        for replica in 0..REPLICAS {
-            let states = Vec::from_iter(times.iter().map(|time| self.state(replica, *time)));
-            for (mut labels, samples) in scrapes(Recording::get(), &states) {
+        let mut add_target = |job: &str, number: usize, states: &[Replica]| {
+            for (mut labels, samples) in scrapes(Recording::get(), states) {
                 // Leaving out the other series makes the replay much faster.
                 if rules.mentions(&labels[NAME]) {
-                    labels.insert("job".into(), JOB.into());
-                    labels.insert("instance".into(), format!("{JOB}-{}:9100", replica + 1));
+                    labels.insert("job".into(), job.into());
+                    labels.insert("instance".into(), format!("{job}-{number}:9100"));
                     history.add_samples(&promsim::show(&labels), &samples);
                 }
             }
+        };
+        for replica in 0..REPLICAS {
+            let states = Vec::from_iter(times.iter().map(|time| self.state(replica, *time)));
+            add_target(JOB, replica + 1, &states);
+        }
+        if self.has_other_service {
+            add_target("billing", 1, &vec![Replica::healthy(); times.len()]);
         }
 
         history.add(r#"up{job="node",instance="node-1:9100"}"#, |time| {

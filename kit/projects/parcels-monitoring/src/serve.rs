@@ -69,10 +69,10 @@ fn start_drill(endpoints: &[Endpoint; 3]) -> Drill {
 
     print_instructions(&drill, &endpoints[0]);
     if let Err(error) = rules {
-        println!("Prometheus has no rules yet: {error}");
+        println!("Prometheus has no rules: {error}");
     }
     if let Err(error) = routing {
-        println!("Alertmanager has no routes yet: {error}");
+        println!("Alertmanager has no routes: {error}");
     }
     drill
 }

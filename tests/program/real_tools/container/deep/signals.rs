@@ -29,7 +29,7 @@ fn checks_a_shutdown_and_cleans_up(engine: Engine) {
 
     for (command, verdict, text) in [
         (r#""/app""#, "passed", "exited with status 0"),
-        (r#""/app", "wrong""#, "failed", "at /path, but got 200"),
+        (r#""/app", "wrong""#, "failed", "at /path."),
         (r#""/app", "abrupt""#, "failed", "in flight got no response"),
         (r#""/app", "deaf""#, "failed", "kept accepting requests"),
         (r#""/typo""#, "failed", "no such file"),
