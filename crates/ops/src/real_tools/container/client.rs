@@ -137,7 +137,7 @@ impl Client {
             let out = tempfile::tempfile()?;
             let err = tempfile::tempfile()?;
             let child = spawn(&mut self.command(args), &out, &err)?;
-            if wait(child, TIMEOUT, &Cancel::new(), &|| {})?.success() {
+            if self.wait(child, TIMEOUT, &Cancel::new(), &|| {})?.success() {
                 return read_end(&out);
             }
 
@@ -164,13 +164,72 @@ impl Client {
             let report_output = || on_output(&read_end(&reader).unwrap_or_default());
 
             let child = spawn(command, &log, &log)?;
-            let passed = wait(child, timeout, cancel, &report_output)?.success();
+            let passed = self.wait(child, timeout, cancel, &report_output)?.success();
             Ok(Step::new(self.line(args), passed, read_end(&reader)?))
         });
         if cancel.is_cancelled() {
             return Err(Stop::Cancelled);
         }
         step.map_err(|error| self.failure(args, error))
+    }
+
+    /// Waits for a child, and calls `meanwhile` whenever it finds it still running.
+    fn wait(
+        &self,
+        mut child: Child,
+        timeout: Duration,
+        cancel: &Cancel,
+        meanwhile: &dyn Fn(),
+    ) -> io::Result<ExitStatus> {
+        let started = Instant::now();
+        let exit = poll(timeout, cancel, || {
+            let status = child.try_wait().transpose();
+            if status.is_none() {
+                meanwhile();
+            }
+            Ok(status)
+        });
+        let status = match exit {
+            Ok(Some(status)) => status,
+            _ => self
+                .interrupt(&mut child)
+                .and(Err(io::ErrorKind::TimedOut.into())),
+        };
+
+        let seconds = started.elapsed().as_secs_f64();
+        match &status {
+            Ok(status) => log::info!("PID {}: {status} after {seconds:.3} s", child.id()),
+            Err(error) => log::info!("PID {}: {error} after {seconds:.3} s", child.id()),
+        }
+
+        status
+    }
+
+    /// Asks a child to exit, and kills it if it doesn't.
+    fn interrupt(&self, child: &mut Child) -> io::Result<()> {
+        // It makes no difference to the caller whether the child exits in time.
+        let _ = poll(INTERRUPT_TIMEOUT, &Cancel::new(), || {
+            #[cfg(unix)]
+            self.hang_up(child);
+            Ok(child.try_wait().transpose())
+        });
+
+        child.kill()?;
+        child.wait()?;
+        Ok(())
+    }
+
+    /// Sends SIGHUP, which makes Podman end a `RUN` command and remove the build's containers. After
+    /// SIGINT or SIGTERM, it leaves them behind.
+    #[cfg(unix)]
+    fn hang_up(&self, child: &Child) {
+        // Podman forwards the signal, which must not kill the commands that it runs to end the container.
+        // The others don't, so their whole process group gets it.
+        let pid = child.id().cast_signed();
+        let target = if self.is_podman() { pid } else { -pid };
+
+        // SAFETY: `kill` takes no pointers. The child hasn't been reaped, so the ID is still its own.
+        unsafe { libc::kill(target, libc::SIGHUP) };
     }
 
     fn command(&self, args: &[&str]) -> Command {
@@ -204,57 +263,6 @@ impl Client {
 fn spawn(command: &mut Command, out: &File, err: &File) -> io::Result<Child> {
     command.stdout(out.try_clone()?).stderr(err.try_clone()?);
     supervise::start(command)
-}
-
-/// Waits for a child, and calls `meanwhile` whenever it finds it still running.
-fn wait(
-    mut child: Child,
-    timeout: Duration,
-    cancel: &Cancel,
-    meanwhile: &dyn Fn(),
-) -> io::Result<ExitStatus> {
-    let started = Instant::now();
-    let exit = poll(timeout, cancel, || {
-        let status = child.try_wait().transpose();
-        if status.is_none() {
-            meanwhile();
-        }
-        Ok(status)
-    });
-    let status = match exit {
-        Ok(Some(status)) => status,
-        _ => interrupt(&mut child).and(Err(io::ErrorKind::TimedOut.into())),
-    };
-
-    let seconds = started.elapsed().as_secs_f64();
-    match &status {
-        Ok(status) => log::info!("PID {}: {status} after {seconds:.3} s", child.id()),
-        Err(error) => log::info!("PID {}: {error} after {seconds:.3} s", child.id()),
-    }
-
-    status
-}
-
-/// Asks a child to exit, and kills it if it doesn't.
-fn interrupt(child: &mut Child) -> io::Result<()> {
-    // It makes no difference to the caller whether the child exits in time.
-    let _ = poll(INTERRUPT_TIMEOUT, &Cancel::new(), || {
-        #[cfg(unix)]
-        hang_up(child);
-        Ok(child.try_wait().transpose())
-    });
-
-    child.kill()?;
-    child.wait()?;
-    Ok(())
-}
-
-/// Sends SIGHUP, which makes Podman end a `RUN` command and remove the build's containers. After
-/// SIGINT or SIGTERM, it leaves them behind.
-#[cfg(unix)]
-fn hang_up(child: &Child) {
-    // SAFETY: `killpg` takes no pointers. The child hasn't been reaped, so the group is still its own.
-    unsafe { libc::killpg(child.id().cast_signed(), libc::SIGHUP) };
 }
 
 /// Podman only handles SIGHUP during a `RUN` command. This keeps the signal from killing it at other

@@ -17,7 +17,7 @@ const SETUP: &str = concat!(
 
 fn write_dockerfile(sandbox: &Sandbox, last_line: &str) {
     let start = "FROM localhost/base:1 AS build\nRUN [\"/busybox\", \"cp\", \"/service\", \"/app\"]\n\
-        FROM localhost/base:1\nCOPY --from=build /app /app\nVOLUME /cache\nUSER 10001";
+        FROM localhost/base:1\nCOPY --from=build /app /app\nVOLUME /cache";
     let dockerfile = sandbox.project.own("Dockerfile");
     write(&dockerfile, &format!("{start}\n{last_line}\n"));
 }
@@ -34,7 +34,7 @@ fn checks_a_shutdown_and_cleans_up(engine: Engine) {
         (r#""/app", "deaf""#, "failed", "kept accepting requests"),
         (r#""/typo""#, "failed", "no such file"),
     ] {
-        write_dockerfile(&sandbox, &format!("CMD [{command}]"));
+        write_dockerfile(&sandbox, &format!("USER 10001\nCMD [{command}]"));
         assert_verdict(&mut sandbox.backlings(&CHECK), verdict, text);
         assert_eq!(sandbox.inventory(), before, "{command}");
     }
