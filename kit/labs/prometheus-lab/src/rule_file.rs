@@ -84,7 +84,10 @@ impl RuleFile {
 
     /// Returns the file that Prometheus really loads.
     pub(crate) fn copy(&self, speed: Speed) -> String {
-        let (duration, query): (fn(Seconds) -> String, fn(&str) -> String) = match speed {
+        type ChangeDuration = fn(Seconds) -> String;
+        type ChangeQuery = fn(&str) -> String;
+
+        let (duration, query): (ChangeDuration, ChangeQuery) = match speed {
             Speed::Real => return self.text.clone(),
             Speed::Fast => (time::shortened, time::shorten_query),
             Speed::Scaled => (time::scaled, time::scale_query),
