@@ -69,20 +69,19 @@ fn piped_output_has_no_escape_codes() {
         let both = stdout(&output) + &stderr(&output);
         assert!(!both.contains('\x1b'), "{args:?}: {both:?}");
     }
-    // A closed pipe is not an error.
-    let mut child = project
-        .command(&["list"])
-        .stdout(std::process::Stdio::piped())
-        .stderr(std::process::Stdio::piped())
-        .spawn()
-        .unwrap();
-    drop(child.stdout.take());
-    let output = child.wait_with_output().unwrap();
-    assert!(
-        output.status.success() && output.stderr.is_empty(),
-        "{}",
-        stderr(&output)
-    );
+}
+
+#[test]
+fn a_closed_pipe_is_not_an_error() {
+    let project = TestProject::new(&[Exercise::answer("first")]);
+    for args in [&["list"][..], &[], &["watch", "--plain"]] {
+        let (reader, writer) = std::io::pipe().unwrap();
+        drop(reader);
+
+        let output = project.command(args).stdout(writer).output().unwrap();
+        assert_eq!(output.status.code(), Some(0), "{args:?}");
+        assert_eq!(stderr(&output), "", "{args:?}");
+    }
 }
 
 #[test]

@@ -271,7 +271,11 @@ impl Watch {
             if self.end.is_none() && self.reload.is_none() {
                 let drawn = self.draw().log_error("drawing the screen");
                 if drawn.is_none() {
-                    self.end = Some(End::TerminalClosed);
+                    self.end = Some(match self.presentation {
+                        Presentation::FullScreen => End::TerminalClosed,
+                        // The goodbye then fails in the same way, and is reported as in any command.
+                        Presentation::Plain | Presentation::Once => End::Quit,
+                    });
                 }
             }
 
