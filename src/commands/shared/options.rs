@@ -17,7 +17,7 @@ Filters (exercises must match all filters; separate multiple values with commas)
   roadmap=junior                Roadmap that includes the exercise
   project=conduit               Project whose stages to select
   week=5                        Week of your roadmap, or a range such as 5-6
-  status=done|pending           Whether you have passed it; also started, or waiting for its check
+  status=NAME                   done, pending (not done), started, or waiting (for its check)
   kind=NAME                     rust (code in any language), files, incident, stage or ticket
   version=rust|python|go|any    Language that the exercise exists in (any: SQL, YAML or a stage)
   NAME...                       Part of an exercise name, or several full names";

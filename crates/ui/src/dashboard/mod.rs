@@ -140,7 +140,7 @@ pub fn next_steps(
     );
     lines.extend(text::wrap(&files, width, "  ", "  "));
 
-    let mut commands = vec![format!("grep -m 5 ERROR {dir}/{LOGS}")];
+    let mut commands = vec![format!("grep -i -m 5 error {dir}/{LOGS}")];
     if has_traces {
         commands.push(format!("jq -c 'select(.error)' {dir}/{TRACES}"));
         commands.push(format!("backlings inspect {name} --traces"));

@@ -53,6 +53,7 @@ pub use inspect::Inspection;
 pub use interview::{Debrief, Interview, InterviewProblem};
 pub use layout::Layout;
 pub use list::{List, Picked};
+pub(crate) use on_request::NOT_RUN_ON_SAVE;
 pub(crate) use pager::unstyled;
 pub use pager::{Document, Pager, Search, Source};
 pub use reset::ResetSize;

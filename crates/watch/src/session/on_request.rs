@@ -3,6 +3,9 @@
 use super::{Effect, Notice, Session, Work};
 use crate::keybindings::Action;
 
+/// Begins the advice on how to start such a stage.
+pub(crate) const NOT_RUN_ON_SAVE: &str = "Saving doesn't run this stage.";
+
 impl Session {
     /// Takes the place of a run after an arrival or a save. It ends any run of the earlier files.
     pub(super) fn await_request(&mut self) -> Vec<Effect> {
@@ -31,7 +34,7 @@ impl Session {
             return None;
         }
 
-        let notice = Notice::info("Saving doesn't run this stage.");
+        let notice = Notice::info(NOT_RUN_ON_SAVE);
         Some(notice.press(Action::RealCheck, "to build and test your image"))
     }
 }

@@ -11,7 +11,7 @@ use backlings_ui::{Style, markdown, note, output, own_main, sanitize};
 
 use super::pass;
 use super::stage_check::describe_failure;
-use crate::session::{Judged, Notice, Pass, Session, Work};
+use crate::session::{Judged, NOT_RUN_ON_SAVE, Notice, Pass, Session, Work};
 
 /// Follows any message that names a key.
 const NO_KEYS: &str = "Keys only work in full-screen mode.";
@@ -272,7 +272,7 @@ fn introduction(session: &Session) -> Vec<String> {
     lines.push(format!("Edit {}", paths::shown(&item.path)));
     if item.runs_on_request {
         lines.extend(message(&format!(
-            "Saving doesn't run this stage. Run `backlings run {}` to build and test your image.",
+            "{NOT_RUN_ON_SAVE} Run `backlings run {}` to build and test your image.",
             item.name
         )));
     }
