@@ -1,4 +1,4 @@
-//! Tests that the workspaces of releases 0.14 to 0.18 open whole.
+//! Tests that the workspaces of releases 0.14 to 0.19 open whole.
 
 use std::fs;
 use std::path::Path;
@@ -10,12 +10,13 @@ use crate::support::fixtures::releases::{assert_has_learners_work, progress_in, 
 use crate::support::{TestProject, stderr};
 
 /// Each release, with the number of today's parts of `uber_nearest_drivers` that its learner has passed.
-const RELEASES: [(&str, u64); 5] = [
+const RELEASES: [(&str, u64); 6] = [
     ("0.14", 3),
     ("0.15", 3),
     ("0.16", 3),
     ("0.17", 4),
     ("0.18", 4),
+    ("0.19", 4),
 ];
 
 const ANSWER_PATH: &str = "exercises/01_data_structures/two_sum/python/two_sum.py";
@@ -112,10 +113,12 @@ fn assert_is_whole(progress: &Progress, stored: &toml::Table) {
 
     let stored_tasks = stored["interview_plan"]["task"].as_array().unwrap();
     assert_eq!(plan.tasks.len(), stored_tasks.len());
+    // Format 1 had these two kinds of task in the name.
+    let has_prefixes = stored["format_version"].as_integer() == Some(1);
     for (task, stored_task) in plan.tasks.iter().zip(stored_tasks) {
         let prefix = match task.kind {
-            TaskKind::Reading => "chapter:",
-            TaskKind::Draft => "draft:",
+            TaskKind::Reading if has_prefixes => "chapter:",
+            TaskKind::Draft if has_prefixes => "draft:",
             _ => "",
         };
         let name = task.name.as_ref().map(|name| format!("{prefix}{name}"));
