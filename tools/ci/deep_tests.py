@@ -231,6 +231,7 @@ DEEP_TESTS = (
     DeepTest(
         "deep_incidents",
         owns=("kit/simulation/prodsim/*", "crates/ops/src/evidence/*"),
+        uses=("crates/judge/src/languages/rust/reuse.rs",),
         runs_in_ci=False,
     ),
     DeepTest("deep_real_tools", owns=(*REAL_TOOLS, "*/real_tools/answers/*"), runs_in_ci=False),

@@ -148,7 +148,12 @@ fn can_be_prebuilt(exercise: &Exercise) -> bool {
 /// Returns whether the tests read the answer through `kit/testing/learner-files`, so the compiler never
 /// sees it.
 pub(crate) fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> bool {
-    matches!(exercise.kind, ExerciseKind::Files) && has_decoder(course, exercise)
+    let is_data = match exercise.kind {
+        ExerciseKind::Files => true,
+        ExerciseKind::Incident(_) => !exercise.needs().writes_rust(),
+        _ => false,
+    };
+    is_data && has_decoder(course, exercise)
 }
 
 /// Returns whether the tests have `kit/testing/learner-files`, which also decodes UTF-16.

@@ -1,4 +1,4 @@
-//! Keeps a test binary between saves if it has none of the learner's files in it, as in a lab.
+//! Keeps a test binary between saves that only change files that it reads at run time, as in a lab.
 //!
 //! A *stamp* next to such a binary holds the hash of everything that it was built from.
 
@@ -29,28 +29,30 @@ pub(super) fn compile(
         return rustc::compile(supervisor, &compilation, request.cancel);
     }
 
-    // The time tells if the exercise's version in Rust, which has the same path, has replaced the binary.
     let binary = path.clone();
+    let list = format!("{}.d", exercise.name);
+    let list_path = compilation.root.join(&list);
     let key = key(request, toolchain, &compilation)?;
-    let current_stamp = || format!("{key} {:?}", modified(&binary));
+    let current_stamp = || {
+        let inputs = fs::read_to_string(&list_path).ok()?;
+        let embedded = hash_embedded(&inputs, &request.sources.files);
+        // The time tells if the exercise's version in Rust, which has the same path, has replaced the binary.
+        Some(format!("{key} {embedded} {:?}", modified(&binary)))
+    };
 
     let stamp = stamp_of(&binary);
-    if fs::read_to_string(&stamp).is_ok_and(|it| it == current_stamp()) {
+    if fs::read_to_string(&stamp).is_ok_and(|stored| Some(stored) == current_stamp()) {
         log::debug!("test binary of {}: cache hit", exercise.name);
         return Ok((Compiled::Done(Vec::new()), Duration::ZERO));
     }
     cleanup::remove_file(&stamp);
 
-    let list = format!("{}.d", exercise.name);
-    let list_path = compilation.root.join(&list);
     compilation.input_list = Some(list);
     let result = rustc::compile(supervisor, &compilation, request.cancel)?;
 
-    // A course's tests may still embed an answer with `include_str!`.
     let is_clean = matches!(&result.0, Compiled::Done(warnings) if warnings.is_empty());
-    let inputs = fs::read_to_string(list_path);
-    if is_clean && inputs.is_ok_and(|it| !names_any(&it, &request.sources.files)) {
-        fs::write(stamp, current_stamp()).log_error("stamping a test binary");
+    if is_clean && let Some(current) = current_stamp() {
+        fs::write(stamp, current).log_error("stamping a test binary");
     }
     Ok(result)
 }
@@ -80,11 +82,15 @@ fn key(
     Ok(ContentHash::of(files.chain([("", settings.as_bytes())])))
 }
 
-/// Returns whether the compiler's list of inputs, in the format of a Makefile, may have one of `files`.
-fn names_any(inputs: &str, files: &[File]) -> bool {
+/// Hashes the learner's files that the tests may embed, such as an incident's seed. `inputs` is the
+/// compiler's list of what it read, in the format of a Makefile.
+fn hash_embedded(inputs: &str, files: &[File]) -> ContentHash {
     let inputs = inputs.replace("\\ ", " ");
-    let mut names = files.iter().filter_map(|it| it.name.rsplit('/').next());
-    names.any(|name| inputs.contains(name))
+    let embedded = files.iter().filter(|file| {
+        let name = file.name.rsplit('/').next();
+        name.is_some_and(|name| inputs.contains(name))
+    });
+    ContentHash::of(embedded.map(|file| (file.name.as_str(), &*file.bytes)))
 }
 
 #[cfg(test)]
@@ -92,12 +98,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_embedded_answer_is_found_among_the_inputs() {
-        let answer = [File::new("sql/my query.sql", "")];
-        let tests = "lab.d: exercises/01_sql/lab/tests.rs";
+    fn an_edit_only_changes_the_hash_if_the_compiler_read_the_file() {
+        let before = [File::new("sql/my query.sql", "SELECT 1")];
+        let after = [File::new("sql/my query.sql", "SELECT 2")];
 
-        assert!(!names_any(tests, &answer));
+        let tests = "lab.d: exercises/01_sql/lab/tests.rs";
+        assert_eq!(hash_embedded(tests, &before), hash_embedded(tests, &after));
+
         let both = format!("{tests} exercises/01_sql/lab/sql/my\\ query.sql");
-        assert!(names_any(&both, &answer));
+        assert_ne!(hash_embedded(&both, &before), hash_embedded(&both, &after));
     }
 }
