@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use super::clock::Clock;
+use super::clock::ClockPeriods;
 use super::undo_log::{self, LastWork};
 use crate::file_io::disk::Disk;
 use crate::history::record::{Details, Record};
@@ -21,7 +21,7 @@ pub(crate) struct RecordIndex {
     /// The records of snapshots, by the directory that the snapshot is in.
     snapshots: BTreeMap<String, Vec<Place>>,
     pub(crate) last_work: LastWork,
-    pub(crate) clock: Clock,
+    pub(crate) periods: ClockPeriods,
 }
 
 /// Where a record is.
@@ -39,7 +39,7 @@ impl RecordIndex {
     pub(crate) fn add(&mut self, line: &Line<'_>, names: &Names) {
         self.line_count += 1;
         let position = self.line_count;
-        self.clock.add(line);
+        self.periods.add(&line.entry);
 
         let details = match line.sole_link() {
             Some(_) => None,
@@ -73,6 +73,8 @@ impl RecordIndex {
         let Some(snapshot) = &details.snapshot else {
             return;
         };
+
+        self.periods.add_snapshot(&snapshot.path);
 
         let (folder, _) = snapshot.path.rsplit_once('/').unwrap_or_default();
         let place = self.place_of(line, details);

@@ -21,7 +21,7 @@ use crate::model::Names;
 const CACHE_FILE: &str = "activity.json";
 
 /// The cache's format version. A cache with any other version is rebuilt.
-const VERSION: u32 = 11;
+const VERSION: u32 = 12;
 
 /// A lookup in the index only rewrites the cache once it has had to read this many new bytes.
 const WORTH_CACHING_BYTES: u64 = 64 * 1024;

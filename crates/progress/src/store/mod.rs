@@ -361,14 +361,8 @@ impl Store {
     /// # Errors
     /// Fails if the history is unreadable.
     pub fn clock_periods(&self, names: &Names) -> Result<ClockPeriods, StateError> {
-        let mut periods = ClockPeriods::default();
-
-        // The index is cached, so most histories don't have to be read.
         let (index, _) = self.look_up(names, &|_| Vec::new())?;
-        if !index.clock.setbacks.is_empty() {
-            self.replay_lines(|line| periods.add(line))?;
-        }
-        Ok(periods)
+        Ok(index.periods)
     }
 
     fn replay_lines(&self, each: impl FnMut(&Line<'_>)) -> Result<(), StateError> {
