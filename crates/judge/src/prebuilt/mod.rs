@@ -145,8 +145,8 @@ fn can_be_prebuilt(exercise: &Exercise) -> bool {
         && exercise.features.is_empty()
 }
 
-/// Returns whether the tests read the answer through `kit/testing/learner-files`, so the compiler never
-/// sees it.
+/// Returns whether the answer is data that the tests can read through `kit/testing/learner-files`, without
+/// the compiler.
 pub(crate) fn reads_answer_at_run_time(course: &Course, exercise: &Exercise) -> bool {
     let is_data = match exercise.kind {
         ExerciseKind::Files => true,
