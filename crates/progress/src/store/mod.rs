@@ -26,7 +26,7 @@ use crate::file_io::paths::Paths;
 use crate::history::graph::Graph;
 use crate::history::operation::Scope;
 use crate::history::record::Record;
-use crate::history::{self, Entry, Event, Line};
+use crate::history::{self, Entry, Event};
 use crate::history_views::activity::Activity;
 use crate::history_views::clock::ClockPeriods;
 use crate::history_views::record_index::{Place, RecordIndex};
@@ -349,11 +349,13 @@ impl Store {
     /// # Errors
     /// Fails if the history is unreadable.
     pub fn replay(&self, mut each: impl FnMut(&Entry<'_>)) -> Result<(), StateError> {
-        self.replay_lines(|line| {
+        let path = &self.paths.history;
+        history::order::replay(&*self.disk, path, |line| {
             if !line.entry.exercise.is_empty() {
                 each(&line.entry);
             }
         })
+        .map_err(StateError::io("read", path))
     }
 
     /// Finds out where in the history the clock was set back.
@@ -363,11 +365,6 @@ impl Store {
     pub fn clock_periods(&self, names: &Names) -> Result<ClockPeriods, StateError> {
         let (index, _) = self.look_up(names, &|_| Vec::new())?;
         Ok(index.periods)
-    }
-
-    fn replay_lines(&self, each: impl FnMut(&Line<'_>)) -> Result<(), StateError> {
-        let path = &self.paths.history;
-        history::order::replay(&*self.disk, path, each).map_err(StateError::io("read", path))
     }
 
     fn graph(&self) -> Result<Graph, StateError> {
