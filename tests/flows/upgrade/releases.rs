@@ -113,7 +113,7 @@ fn assert_is_whole(progress: &Progress, stored: &toml::Table) {
 
     let stored_tasks = stored["interview_plan"]["task"].as_array().unwrap();
     assert_eq!(plan.tasks.len(), stored_tasks.len());
-    // Format 1 had these two kinds of task in the name.
+    // Format 1 stored these two kinds of task as a prefix of the name.
     let has_prefixes = stored["format_version"].as_integer() == Some(1);
     for (task, stored_task) in plan.tasks.iter().zip(stored_tasks) {
         let prefix = match task.kind {
